@@ -66,7 +66,7 @@ import com.winemall.notification.customer.ConsentRenewals;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailPriority;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.provider.ses.SesServer.Answer;
 import com.winemall.notification.sending.MailSending;
@@ -799,7 +799,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_mail_that_needs_a_consent_is_withdrawn_without_one(@Autowired Mails mails) {
+    void a_mail_that_needs_a_consent_is_withdrawn_without_one(@Autowired MailRepository mails) {
         USERS.send(registered("Jane", "en"));
         await().until(() ->
                 jdbc.sql("select id from customer where id = ?")

@@ -25,14 +25,14 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.test.ArchitectureRules;
@@ -185,7 +185,7 @@ class ArchitectureTest {
                     .doNotBelongToAnyOf(OrderBatches.class)
                     .should()
                     .callMethodWhere(
-                            target(owner(type(Orders.class)))
+                            target(owner(type(OrderRepository.class)))
                                     .and(target(nameMatching("insert|update|lock.*"))));
 
     @ArchTest
@@ -195,7 +195,7 @@ class ArchitectureTest {
                     .doNotBelongToAnyOf(SaleChanges.class)
                     .should()
                     .callMethodWhere(
-                            target(owner(type(Sales.class)))
+                            target(owner(type(SaleRepository.class)))
                                     .and(target(nameMatching("store|lock.*"))));
 
     /// Some constants of these enums have another name in tables and on the wire, which only their

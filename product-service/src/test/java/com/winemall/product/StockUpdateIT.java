@@ -19,7 +19,7 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.Asked;
-import com.winemall.product.stock.OpenOrders;
+import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import com.winemall.test.TestClock;
@@ -56,7 +56,7 @@ class StockUpdateIT {
     private final TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
     private final TestTopic<OrderEvent> orders = TestTopic.open(Topics.ORDER_EVENTS);
     private final RestTestClient http;
-    private final OpenOrders openOrders;
+    private final OpenOrderRepository openOrders;
     private final RecordedDepartures departures;
     private final StockCommandHandler stock;
     private final Wines wines;
@@ -64,7 +64,7 @@ class StockUpdateIT {
 
     StockUpdateIT(
             @LocalServerPort int port,
-            @Autowired OpenOrders openOrders,
+            @Autowired OpenOrderRepository openOrders,
             @Autowired RecordedDepartures departures,
             @Autowired StockCommandHandler stock) {
         this.departures = departures;

@@ -45,14 +45,14 @@ class CampaignController {
 
     private static final Logger log = LoggerFactory.getLogger(CampaignController.class);
 
-    private final Campaigns campaigns;
+    private final CampaignRepository campaigns;
     private final Pools pools;
     private final Idempotency idempotency;
     private final IdGenerator ids;
     private final Clock clock;
 
     CampaignController(
-            Campaigns campaigns,
+            CampaignRepository campaigns,
             Pools pools,
             Idempotency idempotency,
             IdGenerator ids,

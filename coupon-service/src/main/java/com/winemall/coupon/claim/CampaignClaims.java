@@ -2,7 +2,7 @@ package com.winemall.coupon.claim;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.coupon.CouponApiProblem;
-import com.winemall.coupon.campaign.Campaigns;
+import com.winemall.coupon.campaign.CampaignRepository;
 import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
 import com.winemall.starter.database.dataloss.DataLosses;
@@ -13,7 +13,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
 import com.winemall.starter.web.idempotency.StoredAnswer;
-import com.winemall.starter.web.idempotency.StoredAnswers;
+import com.winemall.starter.web.idempotency.IdempotencyKeyRepository;
 import com.winemall.tokens.AccountPeriod;
 import java.net.URI;
 import java.time.Instant;
@@ -35,20 +35,20 @@ import org.springframework.transaction.support.TransactionOperations;
 class CampaignClaims implements EntryApi<Claim> {
 
     private final ClaimService claims;
-    private final Campaigns campaigns;
+    private final CampaignRepository campaigns;
     private final AgeCheck age;
     private final DataLosses dataLosses;
     private final Idempotency idempotency;
-    private final StoredAnswers answers;
+    private final IdempotencyKeyRepository answers;
     private final TransactionOperations transaction;
 
     CampaignClaims(
             ClaimService claims,
-            Campaigns campaigns,
+            CampaignRepository campaigns,
             AgeCheck age,
             DataLosses dataLosses,
             Idempotency idempotency,
-            StoredAnswers answers,
+            IdempotencyKeyRepository answers,
             TransactionOperations transaction) {
         this.claims = claims;
         this.campaigns = campaigns;

@@ -2,7 +2,7 @@ package com.winemall.coupon.claim;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.coupon.campaign.Campaigns;
+import com.winemall.coupon.campaign.CampaignRepository;
 import com.winemall.coupon.claim.ClaimOutcome.Claimed;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.AdmissionAttempt;
@@ -28,15 +28,15 @@ public class ClaimService {
     private static final Duration RELEASE_DELAY = Duration.ofMillis(20);
 
     private final AdmissionService admissions;
-    private final Coupons coupons;
-    private final Campaigns campaigns;
+    private final CouponRepository coupons;
+    private final CampaignRepository campaigns;
     private final AdmissionReceipts receipts;
     private final IdGenerator ids;
 
     ClaimService(
             AdmissionService admissions,
-            Coupons coupons,
-            Campaigns campaigns,
+            CouponRepository coupons,
+            CampaignRepository campaigns,
             AdmissionReceipts receipts,
             IdGenerator ids) {
         this.admissions = admissions;

@@ -9,7 +9,7 @@ import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.coupon.claim.Coupons.Title;
+import com.winemall.coupon.claim.CouponRepository.Title;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.PoolOwner;
@@ -43,12 +43,12 @@ class CouponIssuer implements PoolOwner {
     /// All waitlist positions from this one on share the same version.
     private static final long POSITION_MAX = 1L << 24;
 
-    private final Coupons coupons;
+    private final CouponRepository coupons;
     private final Outbox outbox;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
-    CouponIssuer(Coupons coupons, Outbox outbox, Clock clock) {
+    CouponIssuer(CouponRepository coupons, Outbox outbox, Clock clock) {
         this.coupons = coupons;
         this.outbox = outbox;
         this.clock = clock;

@@ -13,9 +13,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class CustomerClaimsController {
 
-    private final Coupons coupons;
+    private final CouponRepository coupons;
 
-    CustomerClaimsController(Coupons coupons) {
+    CustomerClaimsController(CouponRepository coupons) {
         this.coupons = coupons;
     }
 

@@ -35,14 +35,14 @@ class GiveBackController {
     /// The name in the campaign's statistics.
     private static final String GIVEN_BACK = "givenBack";
 
-    private final Coupons coupons;
+    private final CouponRepository coupons;
     private final Admissions admissions;
     private final CodeAttempts attempts;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     GiveBackController(
-            Coupons coupons,
+            CouponRepository coupons,
             Admissions admissions,
             CodeAttempts attempts,
             TransactionOperations transaction,

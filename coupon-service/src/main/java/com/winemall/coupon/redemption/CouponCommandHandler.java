@@ -22,11 +22,11 @@ public class CouponCommandHandler {
 
     private static final Logger log = LoggerFactory.getLogger(CouponCommandHandler.class);
 
-    private final Redemptions redemptions;
+    private final RedemptionRepository redemptions;
     private final CodeAttempts attempts;
     private final Clock clock;
 
-    CouponCommandHandler(Redemptions redemptions, CodeAttempts attempts, Clock clock) {
+    CouponCommandHandler(RedemptionRepository redemptions, CodeAttempts attempts, Clock clock) {
         this.redemptions = redemptions;
         this.attempts = attempts;
         this.clock = clock;

@@ -11,10 +11,10 @@ import com.winemall.firstcome.batches.EntryBatches;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.PoolOwner;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
-import com.winemall.firstcome.postgres.Lots;
-import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
+import com.winemall.firstcome.postgres.LotRepository;
+import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.proof.AdmissionLog;
 import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.firstcome.redis.PoolScripts;
@@ -56,11 +56,11 @@ import org.springframework.context.annotation.Import;
     DirtyPools.class,
     EntryBatches.class,
     EntryWriter.class,
-    JdbcAdmissions.class,
-    JdbcPools.class,
+    JdbcAdmissionRepository.class,
+    JdbcPoolRepository.class,
     LostAdmissions.class,
-    Lots.class,
-    Lotteries.class,
+    LotRepository.class,
+    LotteryRepository.class,
     PoolAudits.class,
     PoolReconciler.class,
     PoolRepair.class,

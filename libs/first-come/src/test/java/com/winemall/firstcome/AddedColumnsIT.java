@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.firstcome.pool.AdmissionResult;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.AddedColumns;
@@ -26,7 +26,7 @@ import org.springframework.transaction.support.TransactionOperations;
 @Tag("nightly")
 class AddedColumnsIT {
 
-    @Autowired private JdbcAdmissions stored;
+    @Autowired private JdbcAdmissionRepository stored;
 
     private final DataSource database;
     private final AdmissionService service;

@@ -35,9 +35,9 @@ import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.firstcome.pool.Wave.Kept;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
-import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
+import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.proof.AdmissionLog;
 import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.firstcome.redis.PoolScripts;
@@ -99,7 +99,7 @@ import tools.jackson.databind.json.JsonMapper;
 class AdmissionServiceIT {
 
     @Autowired private Housekeeping housekeeping;
-    @Autowired private JdbcAdmissions stored;
+    @Autowired private JdbcAdmissionRepository stored;
     @Autowired private Watermarks watermarks;
     private final AdmissionService service;
     private final Pools pools;
@@ -113,7 +113,7 @@ class AdmissionServiceIT {
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
     private final MeterRegistry meters;
-    private final JdbcPools rows;
+    private final JdbcPoolRepository rows;
     private final PoolScripts scripts;
     private final FirstComeLimits limits;
     private final AccountDeletions deletions;
@@ -133,7 +133,7 @@ class AdmissionServiceIT {
             JdbcClient jdbc,
             TransactionOperations transaction,
             MeterRegistry meters,
-            JdbcPools rows,
+            JdbcPoolRepository rows,
             PoolScripts scripts,
             FirstComeLimits limits,
             AccountDeletions deletions) {
@@ -773,7 +773,7 @@ class AdmissionServiceIT {
 
     @Test
     void people_who_come_just_before_the_opening_count_at_it_once_and_in_the_order_of_their_lots(
-            @Autowired Lotteries lotteries) {
+            @Autowired LotteryRepository lotteries) {
         var opening = TestClock.now().minusSeconds(1);
         var justBefore = opening.minusMillis(950);
         holdDraws(justBefore);

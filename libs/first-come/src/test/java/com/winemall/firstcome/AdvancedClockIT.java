@@ -14,7 +14,7 @@ import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolStatistics.Second;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.redis.Watermarks.Watermark;
@@ -39,7 +39,7 @@ class AdvancedClockIT {
 
     @Autowired private TestClock clock;
     @Autowired private AdmissionService service;
-    @Autowired private JdbcAdmissions stored;
+    @Autowired private JdbcAdmissionRepository stored;
     @Autowired private Pools pools;
     @Autowired private PoolScripts scripts;
     @Autowired private Watermarks watermarks;

@@ -10,7 +10,7 @@ import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.test.ServiceTest;
@@ -41,7 +41,7 @@ class DeadWriterIT {
 
     private final AdmissionService service;
     private final Pools pools;
-    private final JdbcAdmissions admissions;
+    private final JdbcAdmissionRepository admissions;
     private final PoolAudits audits;
     private final JdbcClient jdbc;
     private final Environment environment;
@@ -51,7 +51,7 @@ class DeadWriterIT {
     DeadWriterIT(
             AdmissionService service,
             Pools pools,
-            JdbcAdmissions admissions,
+            JdbcAdmissionRepository admissions,
             PoolAudits audits,
             JdbcClient jdbc,
             Environment environment) {

@@ -23,7 +23,7 @@ import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.redis.Watermarks.Watermark;
@@ -56,7 +56,7 @@ class ItemsIT {
 
     @Autowired private AdmissionService service;
     @Autowired private Admissions admissions;
-    @Autowired private JdbcAdmissions stored;
+    @Autowired private JdbcAdmissionRepository stored;
     @Autowired private Pools pools;
     @Autowired private PoolAudits audits;
     @Autowired private PoolScripts scripts;

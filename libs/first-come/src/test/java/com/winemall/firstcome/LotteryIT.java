@@ -15,9 +15,9 @@ import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.Lots;
-import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.LotRepository;
+import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.redis.PoolKeys;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.Watermarks;
@@ -49,12 +49,12 @@ class LotteryIT {
 
     @Autowired private AdmissionService service;
     @Autowired private Admissions admissions;
-    @Autowired private JdbcAdmissions stored;
+    @Autowired private JdbcAdmissionRepository stored;
     @Autowired private Pools pools;
     @Autowired private PoolScripts scripts;
     @Autowired private PoolReconciler reconciler;
-    @Autowired private Lotteries lotteries;
-    @Autowired private Lots lots;
+    @Autowired private LotteryRepository lotteries;
+    @Autowired private LotRepository lots;
     @Autowired private Watermarks watermarks;
     @Autowired private AccountDeletions deletions;
     @Autowired private TestShop.Owner owner;

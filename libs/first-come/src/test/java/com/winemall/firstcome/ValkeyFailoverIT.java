@@ -10,9 +10,9 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
-import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
+import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.redis.PoolKeys;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.redis.Watermarks.Watermark;
@@ -76,7 +76,7 @@ class ValkeyFailoverIT {
         @Test
         @Order(2)
         void nothing_confirmed_is_lost_when_the_same_process_is_promoted_again(
-                @Autowired JdbcPools rows, @Autowired TransactionOperations transaction) {
+                @Autowired JdbcPoolRepository rows, @Autowired TransactionOperations transaction) {
             failOver(
                     "ONE_ADDRESS, there and back",
                     valkey,
@@ -146,10 +146,10 @@ class ValkeyFailoverIT {
         private static final Duration WINDOW = Duration.ofMinutes(1);
 
         @Autowired private AdmissionService service;
-        @Autowired private JdbcAdmissions admissions;
+        @Autowired private JdbcAdmissionRepository admissions;
         @Autowired private Pools pools;
         @Autowired private PoolAudits audits;
-        @Autowired private Lotteries lotteries;
+        @Autowired private LotteryRepository lotteries;
         @Autowired private Watermarks watermarks;
         @Autowired private Redis redis;
 

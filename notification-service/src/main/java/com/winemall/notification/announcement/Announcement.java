@@ -1,7 +1,7 @@
 package com.winemall.notification.announcement;
 
 import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.mail.MailQueries.Delivery;
+import com.winemall.notification.mail.MailQueryRepository.Delivery;
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;

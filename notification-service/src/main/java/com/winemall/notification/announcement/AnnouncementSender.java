@@ -9,10 +9,10 @@ import com.winemall.notification.announcement.Announcement.StopReason;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLocks;
-import com.winemall.notification.mail.MailQueries;
-import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.UnsentMails;
+import com.winemall.notification.mail.MailLockRepository;
+import com.winemall.notification.mail.MailQueryRepository;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.UnsentMailRepository;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,29 +45,29 @@ class AnnouncementSender extends LeasedJob<AnnouncementId> {
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
     private final JdbcClient jdbc;
-    private final Announcements announcements;
-    private final AnnouncedSales announced;
+    private final AnnouncementRepository announcements;
+    private final AnnouncedSaleRepository announced;
     private final AnnouncementContents contents;
-    private final Audience audience;
-    private final Mails mails;
-    private final UnsentMails unsentMails;
-    private final MailQueries queries;
+    private final AudienceRepository audience;
+    private final MailRepository mails;
+    private final UnsentMailRepository unsentMails;
+    private final MailQueryRepository queries;
     private final TransactionOperations transaction;
     private final Clock clock;
-    private final MailLocks locks;
+    private final MailLockRepository locks;
 
     AnnouncementSender(
             JdbcClient jdbc,
-            Announcements announcements,
-            AnnouncedSales announced,
+            AnnouncementRepository announcements,
+            AnnouncedSaleRepository announced,
             AnnouncementContents contents,
-            Audience audience,
-            Mails mails,
-            UnsentMails unsentMails,
-            MailQueries queries,
+            AudienceRepository audience,
+            MailRepository mails,
+            UnsentMailRepository unsentMails,
+            MailQueryRepository queries,
             TransactionOperations transaction,
             Clock clock,
-            MailLocks locks) {
+            MailLockRepository locks) {
         super("announcements", STEPS_AT_ONCE, LEASE, clock);
         this.jdbc = jdbc;
         this.announcements = announcements;
@@ -124,7 +124,7 @@ class AnnouncementSender extends LeasedJob<AnnouncementId> {
                 seen.status() == Status.STOPPED ? null : contents.of(seen.draft()).orElse(null);
         // Staff may have changed the announcement while its content was looked up.
         transaction.executeWithoutResult(_ -> {
-            locks.lock(MailLocks.Group.ANNOUNCEMENTS);
+            locks.lock(MailLockRepository.Group.ANNOUNCEMENTS);
             announcements
                     .findLockedById(seen.getId())
                     .filter(it -> it.needsStep(clock.instant()) && it.draft().equals(seen.draft()))

@@ -1,17 +1,17 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.notification.announcement.AnnouncedSales.Followed;
-import com.winemall.notification.announcement.AnnouncedSales.Listed;
-import com.winemall.notification.announcement.AnnouncedSales.Told;
+import com.winemall.notification.announcement.AnnouncedSaleRepository.Followed;
+import com.winemall.notification.announcement.AnnouncedSaleRepository.Listed;
+import com.winemall.notification.announcement.AnnouncedSaleRepository.Told;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.SaleContents;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLocks;
-import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.UnsentMails;
+import com.winemall.notification.mail.MailLockRepository;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.UnsentMailRepository;
 import com.winemall.settings.Messages;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.ProblemException;
@@ -37,22 +37,22 @@ public class CorrectionTimer {
 
     private static final Messages TEXTS = Messages.named("corrections");
 
-    private final AnnouncedSales announced;
+    private final AnnouncedSaleRepository announced;
     private final Lookups lookups;
-    private final Mails mails;
-    private final UnsentMails unsentMails;
+    private final MailRepository mails;
+    private final UnsentMailRepository unsentMails;
     private final TransactionOperations transaction;
     private final Clock clock;
-    private final MailLocks locks;
+    private final MailLockRepository locks;
 
     CorrectionTimer(
-            AnnouncedSales announced,
+            AnnouncedSaleRepository announced,
             Lookups lookups,
-            Mails mails,
-            UnsentMails unsentMails,
+            MailRepository mails,
+            UnsentMailRepository unsentMails,
             TransactionOperations transaction,
             Clock clock,
-            MailLocks locks) {
+            MailLockRepository locks) {
         this.announced = announced;
         this.lookups = lookups;
         this.mails = mails;
@@ -77,7 +77,7 @@ public class CorrectionTimer {
     private void check(Listed sale) {
         var correction = lookups.sale(sale.id()).filter(it -> !it.over()).flatMap(this::correction);
         transaction.executeWithoutResult(_ -> {
-            locks.lock(MailLocks.Group.ANNOUNCEMENTS);
+            locks.lock(MailLockRepository.Group.ANNOUNCEMENTS);
             announced
                     .lock(sale.id())
                     .filter(before -> before.moves() == sale.moves())

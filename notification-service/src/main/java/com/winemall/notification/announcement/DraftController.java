@@ -4,7 +4,7 @@ import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.template.MailTexts;
 import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.ShopUrl;
@@ -56,20 +56,20 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/announcements")
 class DraftController {
 
-    private final Announcements announcements;
+    private final AnnouncementRepository announcements;
     private final AnnouncementContents contents;
     private final MailTexts texts;
-    private final Mails mails;
+    private final MailRepository mails;
     private final Idempotency idempotency;
     private final TransactionOperations transaction;
     private final IdGenerator ids;
     private final ShopUrl url;
 
     DraftController(
-            Announcements announcements,
+            AnnouncementRepository announcements,
             AnnouncementContents contents,
             MailTexts texts,
-            Mails mails,
+            MailRepository mails,
             Idempotency idempotency,
             TransactionOperations transaction,
             IdGenerator ids,

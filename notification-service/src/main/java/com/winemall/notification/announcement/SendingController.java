@@ -41,7 +41,7 @@ class SendingController {
     private static final Logger log = LoggerFactory.getLogger(SendingController.class);
     private static final Duration AHEAD_MAX = Duration.ofDays(366);
 
-    private final Announcements announcements;
+    private final AnnouncementRepository announcements;
     private final AnnouncementContents contents;
     private final SendingEstimates estimates;
     private final CurrentSettings shop;
@@ -49,7 +49,7 @@ class SendingController {
     private final Clock clock;
 
     SendingController(
-            Announcements announcements,
+            AnnouncementRepository announcements,
             AnnouncementContents contents,
             SendingEstimates estimates,
             CurrentSettings shop,

@@ -1,7 +1,7 @@
 package com.winemall.notification.announcement;
 
 import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.mail.MailQueries;
+import com.winemall.notification.mail.MailQueryRepository;
 import com.winemall.notification.mail.MailSettings;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
@@ -15,16 +15,16 @@ import org.springframework.stereotype.Component;
 @Component
 class SendingEstimates {
 
-    private final Announcements announcements;
-    private final Audience audience;
-    private final MailQueries queries;
+    private final AnnouncementRepository announcements;
+    private final AudienceRepository audience;
+    private final MailQueryRepository queries;
     private final MailSettings settings;
     private final Clock clock;
 
     SendingEstimates(
-            Announcements announcements,
-            Audience audience,
-            MailQueries queries,
+            AnnouncementRepository announcements,
+            AudienceRepository audience,
+            MailQueryRepository queries,
             MailSettings settings,
             Clock clock) {
         this.announcements = announcements;

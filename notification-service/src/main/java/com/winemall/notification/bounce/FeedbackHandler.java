@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.sending.Bounces;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.jobs.RetentionPolicy;
@@ -30,12 +30,12 @@ class FeedbackHandler implements Bounces, RetentionPolicyProvider {
 
     private final JdbcClient jdbc;
     private final IdGenerator ids;
-    private final Mails mails;
+    private final MailRepository mails;
     private final MeterRegistry meters;
     private final Clock clock;
 
     FeedbackHandler(
-            JdbcClient jdbc, IdGenerator ids, Mails mails, MeterRegistry meters, Clock clock) {
+            JdbcClient jdbc, IdGenerator ids, MailRepository mails, MeterRegistry meters, Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
         this.mails = mails;

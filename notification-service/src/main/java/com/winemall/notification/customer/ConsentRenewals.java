@@ -7,7 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.time.Instant;
@@ -33,10 +33,10 @@ public class ConsentRenewals {
     private static final int DAYS_EARLY = 3;
 
     private final JdbcClient jdbc;
-    private final Mails mails;
+    private final MailRepository mails;
     private final Clock clock;
 
-    ConsentRenewals(JdbcClient jdbc, Mails mails, Clock clock) {
+    ConsentRenewals(JdbcClient jdbc, MailRepository mails, Clock clock) {
         this.jdbc = jdbc;
         this.mails = mails;
         this.clock = clock;

@@ -9,12 +9,12 @@ import com.winemall.contracts.user.UserEvent;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLocks;
+import com.winemall.notification.mail.MailLockRepository;
 import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.RecipientChanges;
-import com.winemall.notification.reminder.Reminders;
-import com.winemall.notification.restock.RestockSubscriptions;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.MailRecipientRepository;
+import com.winemall.notification.reminder.ReminderRepository;
+import com.winemall.notification.restock.RestockSubscriptionRepository;
 import com.winemall.notification.webhook.CustomerWebhooks;
 import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.messaging.BatchListener;
@@ -34,25 +34,25 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     /// Article 62-2 of the decree to Korea's Network Act allows this long to confirm a decision.
     private static final Duration CONFIRMED_WITHIN = Duration.ofDays(14);
 
-    private final CustomerReadModel customers;
-    private final RestockSubscriptions subscriptions;
-    private final Reminders reminders;
+    private final CustomerRepository customers;
+    private final RestockSubscriptionRepository subscriptions;
+    private final ReminderRepository reminders;
     private final PersonalDataEraser eraser;
-    private final Mails mails;
-    private final RecipientChanges recipients;
+    private final MailRepository mails;
+    private final MailRecipientRepository recipients;
     private final MailRetention retention;
-    private final MailLocks locks;
+    private final MailLockRepository locks;
     private final CustomerWebhooks webhooks;
 
     CustomerEventListener(
-            CustomerReadModel customers,
-            RestockSubscriptions subscriptions,
-            Reminders reminders,
+            CustomerRepository customers,
+            RestockSubscriptionRepository subscriptions,
+            ReminderRepository reminders,
             PersonalDataEraser eraser,
-            Mails mails,
-            RecipientChanges recipients,
+            MailRepository mails,
+            MailRecipientRepository recipients,
             MailRetention retention,
-            MailLocks locks,
+            MailLockRepository locks,
             CustomerWebhooks webhooks) {
         super(Topics.USER_EVENTS, "customer");
         this.customers = customers;
@@ -70,7 +70,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     protected void handle(List<UserEvent> events) {
         var left = only(UserEvent.CustomerLeft.class, events);
         if (left.isEmpty()) {
-            locks.lock(MailLocks.Group.CUSTOMERS);
+            locks.lock(MailLockRepository.Group.CUSTOMERS);
         } else {
             locks.lockAll();
             webhooks.store(left);

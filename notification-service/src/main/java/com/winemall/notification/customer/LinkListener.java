@@ -9,7 +9,7 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.staff.AdministratorNotices;
 import com.winemall.settings.Languages;
 import com.winemall.tokens.Role;
@@ -24,13 +24,13 @@ import org.springframework.stereotype.Component;
 class LinkListener extends MailListener<LinkRequest> {
 
     private final AdministratorNotices notices;
-    private final Mails mails;
-    private final CustomerReadModel customers;
+    private final MailRepository mails;
+    private final CustomerRepository customers;
 
     LinkListener(
             AdministratorNotices notices,
-            Mails mails,
-            CustomerReadModel customers,
+            MailRepository mails,
+            CustomerRepository customers,
             MailRetention retention) {
         super(Topics.USER_LINKS, "links", retention);
         this.notices = notices;

@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.notification.content.StaffMail.DeadLetters;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.starter.clients.ServiceClients;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.messaging.deadletter.WaitingLettersApi;
@@ -32,7 +32,7 @@ class DeadLetterDigest {
     private static final Logger log = LoggerFactory.getLogger(DeadLetterDigest.class);
 
     private final ServiceClients clients;
-    private final Mails mails;
+    private final MailRepository mails;
     private final DigestSettings settings;
     private final TransactionOperations transaction;
     private final JdbcClient jdbc;
@@ -40,7 +40,7 @@ class DeadLetterDigest {
 
     DeadLetterDigest(
             ServiceClients clients,
-            Mails mails,
+            MailRepository mails,
             DigestSettings settings,
             TransactionOperations transaction,
             JdbcClient jdbc,

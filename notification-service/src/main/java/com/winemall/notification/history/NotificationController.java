@@ -2,9 +2,9 @@ package com.winemall.notification.history;
 
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.MailQueries;
-import com.winemall.notification.mail.MailQueries.MailSummary;
-import com.winemall.notification.mail.MailResends;
+import com.winemall.notification.mail.MailQueryRepository;
+import com.winemall.notification.mail.MailQueryRepository.MailSummary;
+import com.winemall.notification.mail.MailResendRepository;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.template.MailTexts;
@@ -39,15 +39,15 @@ class NotificationController {
 
     private static final Logger log = LoggerFactory.getLogger(NotificationController.class);
 
-    private final MailResends resends;
-    private final MailQueries queries;
+    private final MailResendRepository resends;
+    private final MailQueryRepository queries;
     private final MailTexts texts;
     private final MailSettings settings;
     private final CurrentSettings shop;
 
     NotificationController(
-            MailResends resends,
-            MailQueries queries,
+            MailResendRepository resends,
+            MailQueryRepository queries,
             MailTexts texts,
             MailSettings settings,
             CurrentSettings shop) {
@@ -79,7 +79,7 @@ class NotificationController {
             @RequestParam(required = false) @Nullable MailStatus status,
             @Valid Paging paging) {
         var filter =
-                new MailQueries.Filter(
+                new MailQueryRepository.Filter(
                         orderId == null ? null : orderId.toString(), recipient, status, null);
         var page = queries.list(filter, paging);
         return PageOf.of(page, paging, () -> queries.count(filter));
@@ -92,7 +92,7 @@ class NotificationController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/mine")
     PageOf<MailSummary> own(Caller caller, @Valid Paging paging) {
-        var filter = MailQueries.Filter.of(caller.id());
+        var filter = MailQueryRepository.Filter.of(caller.id());
         return PageOf.of(queries.list(filter, paging), paging, () -> queries.count(filter));
     }
 

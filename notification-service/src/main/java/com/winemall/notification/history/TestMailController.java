@@ -3,9 +3,9 @@ package com.winemall.notification.history;
 import com.winemall.notification.content.StaffMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailQueries;
-import com.winemall.notification.mail.MailQueries.MailSummary;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailQueryRepository;
+import com.winemall.notification.mail.MailQueryRepository.MailSummary;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.Providers;
 import com.winemall.starter.web.Caller;
@@ -42,11 +42,11 @@ class TestMailController {
     private static final Logger log = LoggerFactory.getLogger(TestMailController.class);
     private static final String CAUSE = "test-mail";
 
-    private final Mails mails;
-    private final MailQueries queries;
+    private final MailRepository mails;
+    private final MailQueryRepository queries;
     private final Providers.Mail provider;
 
-    TestMailController(Mails mails, MailQueries queries, Environment environment) {
+    TestMailController(MailRepository mails, MailQueryRepository queries, Environment environment) {
         this.mails = mails;
         this.queries = queries;
         this.provider = Providers.of(environment).mail();
@@ -61,7 +61,7 @@ class TestMailController {
     @RolesAllowed("ADMIN")
     @GetMapping
     MailTest lastMail() {
-        var newest = queries.list(MailQueries.Filter.ofCause(CAUSE), new Paging(0, 1, null));
+        var newest = queries.list(MailQueryRepository.Filter.ofCause(CAUSE), new Paging(0, 1, null));
         var last = newest.isEmpty() ? null : newest.getFirst();
         return new MailTest(provider, last, last != null && queries.isSuppressed(last.id()));
     }

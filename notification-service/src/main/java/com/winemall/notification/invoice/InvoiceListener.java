@@ -8,9 +8,9 @@ import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
-import com.winemall.notification.mail.MailLocks;
+import com.winemall.notification.mail.MailLockRepository;
 import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.webhook.InvoiceWebhooks;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -19,12 +19,12 @@ import org.springframework.stereotype.Component;
 @Component
 class InvoiceListener extends MailListener<InvoiceIssued> {
 
-    private final Mails mails;
+    private final MailRepository mails;
     private final InvoiceWebhooks webhooks;
-    private final MailLocks locks;
+    private final MailLockRepository locks;
 
     InvoiceListener(
-            Mails mails, InvoiceWebhooks webhooks, MailLocks locks, MailRetention retention) {
+            MailRepository mails, InvoiceWebhooks webhooks, MailLockRepository locks, MailRetention retention) {
         super(Topics.ORDER_INVOICES, "invoices", retention);
         this.mails = mails;
         this.webhooks = webhooks;
@@ -33,7 +33,7 @@ class InvoiceListener extends MailListener<InvoiceIssued> {
 
     @Override
     protected void handle(List<InvoiceIssued> invoices) {
-        locks.lock(MailLocks.Group.ORDERS);
+        locks.lock(MailLockRepository.Group.ORDERS);
         webhooks.store(invoices);
         mails.write(invoices.stream().map(this::mail).toList());
     }

@@ -32,7 +32,7 @@ public record Mail(
     }
 
     /// A mail is sent from `dueAt` until `expiresAt`, unless its cause is
-    /// [settled][OrderReminders#settle] before.
+    /// [settled][OrderReminderRepository#settle] before.
     ///
     /// @param expiresAt the expiry time, or null for none
     public record Schedule(Instant dueAt, @Nullable Instant expiresAt) {

@@ -13,11 +13,11 @@ import org.springframework.stereotype.Component;
 @Component
 class MailGauges {
 
-    private static final MailQueries.Waiting NONE = new MailQueries.Waiting(0, Duration.ZERO);
+    private static final MailQueryRepository.Waiting NONE = new MailQueryRepository.Waiting(0, Duration.ZERO);
 
-    private final Supplier<Map<MailKind, MailQueries.Waiting>> waiting;
+    private final Supplier<Map<MailKind, MailQueryRepository.Waiting>> waiting;
 
-    MailGauges(MailQueries queries, PolledGauges gauges, MeterRegistry meters) {
+    MailGauges(MailQueryRepository queries, PolledGauges gauges, MeterRegistry meters) {
         this.waiting = gauges.poll(PolledGauges.INTERVAL, Map.of(), queries::waiting);
         for (var kind : MailKind.values()) {
             Gauge.builder("winemall.mail.waiting", () -> waiting(kind).mails())
@@ -31,14 +31,14 @@ class MailGauges {
         gauges.count(
                 "winemall.mail.without.address",
                 "mails that wait for their customer's address",
-                () -> queries.count(MailQueries.Filter.of(MailStatus.WAITING_FOR_ADDRESS)));
+                () -> queries.count(MailQueryRepository.Filter.of(MailStatus.WAITING_FOR_ADDRESS)));
         gauges.count(
                 "winemall.mail.in.doubt",
                 "mails that may or may not have been sent",
-                () -> queries.count(MailQueries.Filter.of(MailStatus.IN_DOUBT)));
+                () -> queries.count(MailQueryRepository.Filter.of(MailStatus.IN_DOUBT)));
     }
 
-    private MailQueries.Waiting waiting(MailKind kind) {
+    private MailQueryRepository.Waiting waiting(MailKind kind) {
         return waiting.get().getOrDefault(kind, NONE);
     }
 }

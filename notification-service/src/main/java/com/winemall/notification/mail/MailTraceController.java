@@ -11,9 +11,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class MailTraceController implements MailTraceApi {
 
-    private final MailQueries mails;
+    private final MailQueryRepository mails;
 
-    MailTraceController(MailQueries mails) {
+    MailTraceController(MailQueryRepository mails) {
         this.mails = mails;
     }
 

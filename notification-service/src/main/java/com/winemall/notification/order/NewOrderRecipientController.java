@@ -23,9 +23,9 @@ class NewOrderRecipientController {
 
     private static final Logger log = LoggerFactory.getLogger(NewOrderRecipientController.class);
 
-    private final NewOrderRecipients recipients;
+    private final NewOrderRecipientRepository recipients;
 
-    NewOrderRecipientController(NewOrderRecipients recipients) {
+    NewOrderRecipientController(NewOrderRecipientRepository recipients) {
         this.recipients = recipients;
     }
 

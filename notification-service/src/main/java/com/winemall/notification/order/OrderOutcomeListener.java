@@ -13,11 +13,11 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailListener;
-import com.winemall.notification.mail.MailLocks;
-import com.winemall.notification.mail.MailQueries;
+import com.winemall.notification.mail.MailLockRepository;
+import com.winemall.notification.mail.MailQueryRepository;
 import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.OrderReminders;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.OrderReminderRepository;
 import com.winemall.notification.restock.RestockNotices;
 import com.winemall.notification.webhook.OrderWebhooks;
 import com.winemall.settings.CurrentSettings;
@@ -44,26 +44,26 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
     private static final Duration REMINDER_LEAD = Duration.ofMinutes(1);
 
     private final OrderWebhooks webhooks;
-    private final Mails mails;
-    private final OrderReminders reminders;
+    private final MailRepository mails;
+    private final OrderReminderRepository reminders;
     private final WinnersMails winners;
-    private final MailQueries queries;
+    private final MailQueryRepository queries;
     private final RestockNotices notices;
     private final CurrentSettings shop;
     private final Clock clock;
-    private final MailLocks locks;
+    private final MailLockRepository locks;
 
     OrderOutcomeListener(
             OrderWebhooks webhooks,
-            Mails mails,
-            OrderReminders reminders,
+            MailRepository mails,
+            OrderReminderRepository reminders,
             WinnersMails winners,
-            MailQueries queries,
+            MailQueryRepository queries,
             RestockNotices notices,
             CurrentSettings shop,
             Clock clock,
             MailRetention retention,
-            MailLocks locks) {
+            MailLockRepository locks) {
         super(Topics.ORDER_OUTCOMES, "mail", retention);
         this.webhooks = webhooks;
         this.mails = mails;
@@ -79,7 +79,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
     /// Webhooks share this consumer, because one of their own would cost each order CPU time.
     @Override
     public List<Outgoing> onPoll(List<Received<OrderOutcome>> poll) {
-        locks.lock(MailLocks.Group.ORDERS);
+        locks.lock(MailLockRepository.Group.ORDERS);
         webhooks.storeOutcomes(poll);
         return super.onPoll(poll);
     }

@@ -10,11 +10,11 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailListener;
-import com.winemall.notification.mail.MailLocks;
+import com.winemall.notification.mail.MailLockRepository;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.OrderReminders;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.OrderReminderRepository;
 import com.winemall.notification.webhook.OrderWebhooks;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.messaging.Outgoing;
@@ -37,24 +37,24 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     private static final String SOURCE = "order-service";
 
     private final OrderWebhooks webhooks;
-    private final Mails mails;
-    private final OrderReminders reminders;
+    private final MailRepository mails;
+    private final OrderReminderRepository reminders;
     private final MailSettings settings;
     private final CurrentSettings shop;
-    private final NewOrderRecipients recipients;
+    private final NewOrderRecipientRepository recipients;
     private final Clock clock;
-    private final MailLocks locks;
+    private final MailLockRepository locks;
 
     OrderProgressListener(
             OrderWebhooks webhooks,
-            Mails mails,
-            OrderReminders reminders,
+            MailRepository mails,
+            OrderReminderRepository reminders,
             MailSettings settings,
             CurrentSettings shop,
-            NewOrderRecipients recipients,
+            NewOrderRecipientRepository recipients,
             Clock clock,
             MailRetention retention,
-            MailLocks locks) {
+            MailLockRepository locks) {
         super(Topics.ORDER_EVENTS, "orders", retention);
         this.webhooks = webhooks;
         this.mails = mails;
@@ -74,7 +74,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     /// Webhooks share this consumer, because one of their own would cost each order CPU time.
     @Override
     public List<Outgoing> onPoll(List<Received<OrderEvent>> poll) {
-        locks.lock(MailLocks.Group.ORDERS);
+        locks.lock(MailLockRepository.Group.ORDERS);
         webhooks.storeEvents(poll);
         return super.onPoll(poll);
     }
@@ -108,7 +108,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     /// Writes the customers' mails for events that never arrived, and makes up for what these
     /// events do to reminders.
     void writeMissing(List<RepublishedEvent> republished) {
-        locks.lock(MailLocks.Group.ORDERS);
+        locks.lock(MailLockRepository.Group.ORDERS);
         var events = republished.stream().map(RepublishedEvent::event).toList();
         settle(events);
         mails.write(

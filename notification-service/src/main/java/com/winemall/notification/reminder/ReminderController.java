@@ -28,11 +28,11 @@ class ReminderController {
 
     private static final String PATH = "/api/events/{id}/reminder";
 
-    private final Reminders reminders;
+    private final ReminderRepository reminders;
     private final Lookups lookups;
     private final Clock clock;
 
-    ReminderController(Reminders reminders, Lookups lookups, Clock clock) {
+    ReminderController(ReminderRepository reminders, Lookups lookups, Clock clock) {
         this.reminders = reminders;
         this.lookups = lookups;
         this.clock = clock;

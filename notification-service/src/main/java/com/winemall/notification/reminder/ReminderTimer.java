@@ -8,13 +8,13 @@ import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.lookup.SaleContents;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLocks;
+import com.winemall.notification.mail.MailLockRepository;
 import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.UnsentMails;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.UnsentMailRepository;
 import com.winemall.notification.reminder.ReminderPlan.Wanted;
 import com.winemall.notification.reminder.ReminderPlan.Written;
-import com.winemall.notification.reminder.Reminders.Watched;
+import com.winemall.notification.reminder.ReminderRepository.Watched;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.WineLookup;
 import com.winemall.starter.web.ProblemException;
@@ -39,24 +39,24 @@ public class ReminderTimer {
 
     private static final Logger log = LoggerFactory.getLogger(ReminderTimer.class);
 
-    private final Reminders reminders;
+    private final ReminderRepository reminders;
     private final Lookups lookups;
-    private final Mails mails;
-    private final UnsentMails unsentMails;
+    private final MailRepository mails;
+    private final UnsentMailRepository unsentMails;
     private final MailSettings settings;
     private final TransactionOperations transaction;
     private final Clock clock;
-    private final MailLocks locks;
+    private final MailLockRepository locks;
 
     ReminderTimer(
-            Reminders reminders,
+            ReminderRepository reminders,
             Lookups lookups,
-            Mails mails,
-            UnsentMails unsentMails,
+            MailRepository mails,
+            UnsentMailRepository unsentMails,
             MailSettings settings,
             TransactionOperations transaction,
             Clock clock,
-            MailLocks locks) {
+            MailLockRepository locks) {
         this.reminders = reminders;
         this.lookups = lookups;
         this.mails = mails;
@@ -88,7 +88,7 @@ public class ReminderTimer {
         var plan = new ReminderPlan(release, settings.timeToSend(interested), clock.instant());
         List<ShownWine> wines = interested > 0 ? SaleContents.shown(release, lookups) : List.of();
         transaction.executeWithoutResult(_ -> {
-            locks.lock(MailLocks.Group.RELEASES);
+            locks.lock(MailLockRepository.Group.RELEASES);
             reminders.watch(release);
             var written = reminders.written(release.id());
             var wanted = plan.wanted(reminders.interested(release.id(), release.wines()), written);
@@ -133,7 +133,7 @@ public class ReminderTimer {
                         : null;
         var plan = release.map(it -> new ReminderPlan(it, Duration.ZERO, clock.instant()));
         transaction.executeWithoutResult(_ -> {
-            locks.lock(MailLocks.Group.RELEASES);
+            locks.lock(MailLockRepository.Group.RELEASES);
             var written = reminders.written(watched.id());
             unsentMails.deleteWaiting(
                     written.stream().filter(Written::waiting).map(Written::id).toList());

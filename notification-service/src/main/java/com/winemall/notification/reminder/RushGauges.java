@@ -34,7 +34,7 @@ public class RushGauges implements RetentionPolicyProvider {
     private static final Logger log = LoggerFactory.getLogger(RushGauges.class);
 
     private final JdbcClient jdbc;
-    private final Reminders reminders;
+    private final ReminderRepository reminders;
     private final Lookups lookups;
     private final MailSettings mails;
     private final CurrentSettings shop;
@@ -44,7 +44,7 @@ public class RushGauges implements RetentionPolicyProvider {
 
     RushGauges(
             JdbcClient jdbc,
-            Reminders reminders,
+            ReminderRepository reminders,
             Lookups lookups,
             MailSettings mails,
             CurrentSettings shop,

@@ -12,9 +12,9 @@ import com.winemall.notification.content.MailKind;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLocks;
-import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.UnsentMails;
+import com.winemall.notification.mail.MailLockRepository;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.UnsentMailRepository;
 import jakarta.validation.constraints.Min;
 import java.time.Clock;
 import java.util.Collection;
@@ -42,20 +42,20 @@ public class RestockNotices {
     private static final Logger log = LoggerFactory.getLogger(RestockNotices.class);
     private static final int BATCH_MAX = 1_000;
 
-    private final RestockSubscriptions subscriptions;
-    private final Mails mails;
-    private final UnsentMails unsentMails;
+    private final RestockSubscriptionRepository subscriptions;
+    private final MailRepository mails;
+    private final UnsentMailRepository unsentMails;
     private final RestockSettings settings;
     private final Clock clock;
-    private final MailLocks locks;
+    private final MailLockRepository locks;
 
     RestockNotices(
-            RestockSubscriptions subscriptions,
-            Mails mails,
-            UnsentMails unsentMails,
+            RestockSubscriptionRepository subscriptions,
+            MailRepository mails,
+            UnsentMailRepository unsentMails,
             RestockSettings settings,
             Clock clock,
-            MailLocks locks) {
+            MailLockRepository locks) {
         this.subscriptions = subscriptions;
         this.mails = mails;
         this.unsentMails = unsentMails;
@@ -70,7 +70,7 @@ public class RestockNotices {
         if (restocks.isEmpty()) {
             return;
         }
-        locks.lock(MailLocks.Group.RESTOCKS);
+        locks.lock(MailLockRepository.Group.RESTOCKS);
         Map<ProductId, StockReplenished> newest = new TreeMap<>();
         for (var restock : restocks) {
             newest.merge(
@@ -143,7 +143,7 @@ public class RestockNotices {
     /// Ends the notice and withdraws mails that are not sent yet.
     @Transactional
     public void unsubscribe(CustomerId customer, ProductId product) {
-        locks.lock(MailLocks.Group.RESTOCKS);
+        locks.lock(MailLockRepository.Group.RESTOCKS);
         subscriptions.unsubscribe(customer, product);
         withdraw(customer, product);
     }
@@ -154,7 +154,7 @@ public class RestockNotices {
     /// @return false if the customer had opted out before
     @Transactional
     public boolean optOut(CustomerId customer, ProductId product) {
-        locks.lock(MailLocks.Group.RESTOCKS);
+        locks.lock(MailLockRepository.Group.RESTOCKS);
         boolean changed = subscriptions.optOut(customer, product);
         withdraw(customer, product);
         log.atInfo()

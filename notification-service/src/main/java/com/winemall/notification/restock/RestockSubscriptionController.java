@@ -23,10 +23,10 @@ class RestockSubscriptionController {
 
     private static final String PATH = "/api/products/{id}/restock-subscription";
 
-    private final RestockSubscriptions subscriptions;
+    private final RestockSubscriptionRepository subscriptions;
     private final RestockNotices notices;
 
-    RestockSubscriptionController(RestockSubscriptions subscriptions, RestockNotices notices) {
+    RestockSubscriptionController(RestockSubscriptionRepository subscriptions, RestockNotices notices) {
         this.subscriptions = subscriptions;
         this.notices = notices;
     }

@@ -48,13 +48,13 @@ class UnsubscribeController {
     private final CurrentSettings settings;
     private final UnsubscribeLinks links;
     private final RestockNotices notices;
-    private final RestockSubscriptions subscriptions;
+    private final RestockSubscriptionRepository subscriptions;
 
     UnsubscribeController(
             CurrentSettings settings,
             UnsubscribeLinks links,
             RestockNotices notices,
-            RestockSubscriptions subscriptions) {
+            RestockSubscriptionRepository subscriptions) {
         this.settings = settings;
         this.links = links;
         this.notices = notices;

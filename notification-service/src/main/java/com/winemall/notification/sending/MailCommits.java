@@ -1,7 +1,7 @@
 package com.winemall.notification.sending;
 
 import com.winemall.notification.mail.MailId;
-import com.winemall.notification.sending.MailClaims.Attempt;
+import com.winemall.notification.sending.MailClaimRepository.Attempt;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.database.commit.Linger;
 import java.time.Duration;
@@ -26,15 +26,15 @@ class MailCommits {
         return new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(2), 720);
     }
 
-    /// Returns false if the mail is locked or may not be sent; see [MailClaims#startSending].
+    /// Returns false if the mail is locked or may not be sent; see [MailClaimRepository#startSending].
     @Bean
-    static GroupCommit<ClaimedMail, Boolean> mailStarts(MailClaims mails) {
+    static GroupCommit<ClaimedMail, Boolean> mailStarts(MailClaimRepository mails) {
         return commits("mail-starts", mails::startSending, ClaimedMail::id);
     }
 
-    /// Returns false if the mail is locked or no longer claimed; see [MailClaims#finish].
+    /// Returns false if the mail is locked or no longer claimed; see [MailClaimRepository#finish].
     @Bean
-    static GroupCommit<Attempt, Boolean> mailResults(MailClaims mails) {
+    static GroupCommit<Attempt, Boolean> mailResults(MailClaimRepository mails) {
         return commits("mail-results", mails::finish, attempt -> attempt.mail().id());
     }
 

@@ -6,7 +6,7 @@ import com.winemall.notification.content.MailKind;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailPriority;
 import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.security.FixedWindowCounter;
 import java.time.Clock;
@@ -93,7 +93,7 @@ final class MailQuotas {
                 .param("alwaysSent", texts(MailKind.ALWAYS_SENT, kind -> kind))
                 .query((row, number) ->
                         new LimitedMail(
-                                Mails.id(row, number),
+                                MailRepository.id(row, number),
                                 row.getBoolean("unconfirmed"),
                                 FixedWindowCounter.keyOf(row.getBytes("holder"))))
                 .list();

@@ -5,7 +5,7 @@ import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.provider.Email;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.SendResult;
-import com.winemall.notification.sending.MailClaims.Attempt;
+import com.winemall.notification.sending.MailClaimRepository.Attempt;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
@@ -40,7 +40,7 @@ class MailSender extends LeasedJob<ClaimedMail> {
     /// Calls start at multiples of this, so that several share a commit.
     private static final Duration TICK = Duration.ofMillis(100);
 
-    private final MailClaims mails;
+    private final MailClaimRepository mails;
     private final EmailWriter writer;
     private final StoredFiles files;
     private final EmailGateway gateway;
@@ -52,7 +52,7 @@ class MailSender extends LeasedJob<ClaimedMail> {
     private final RetryTemplate retries;
 
     MailSender(
-            MailClaims mails,
+            MailClaimRepository mails,
             EmailWriter writer,
             StoredFiles files,
             EmailGateway gateway,
@@ -100,7 +100,7 @@ class MailSender extends LeasedJob<ClaimedMail> {
         return mails.claim(max);
     }
 
-    /// The lease has the database's time, and [MailClaims#startSending] checks it.
+    /// The lease has the database's time, and [MailClaimRepository#startSending] checks it.
     @Override
     protected boolean mayCall(Instant leaseEnd) {
         return true;

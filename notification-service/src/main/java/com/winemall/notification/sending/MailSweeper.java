@@ -1,7 +1,7 @@
 package com.winemall.notification.sending;
 
 import com.winemall.notification.mail.MailStatus;
-import com.winemall.notification.mail.RecipientChanges;
+import com.winemall.notification.mail.MailRecipientRepository;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -14,11 +14,11 @@ class MailSweeper implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(MailSweeper.class);
 
-    private final RecipientChanges recipients;
-    private final MailClaims claims;
+    private final MailRecipientRepository recipients;
+    private final MailClaimRepository claims;
     private final MailMetrics metrics;
 
-    MailSweeper(RecipientChanges recipients, MailClaims claims, MailMetrics metrics) {
+    MailSweeper(MailRecipientRepository recipients, MailClaimRepository claims, MailMetrics metrics) {
         this.recipients = recipients;
         this.claims = claims;
         this.metrics = metrics;

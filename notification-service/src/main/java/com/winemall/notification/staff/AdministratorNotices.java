@@ -7,7 +7,7 @@ import com.winemall.notification.content.StaffMail.SecurityNotice;
 import com.winemall.notification.content.StaffMail.WebhookFailing;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.starter.clients.ServiceClients;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AdministratorLookupApi;
@@ -35,13 +35,13 @@ public class AdministratorNotices implements PollingJob {
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final ServiceClients clients;
-    private final Mails mails;
+    private final MailRepository mails;
     private final TransactionOperations transaction;
     private final JdbcClient jdbc;
 
     public AdministratorNotices(
             ServiceClients clients,
-            Mails mails,
+            MailRepository mails,
             TransactionOperations transaction,
             JdbcClient jdbc) {
         this.clients = clients;

@@ -8,7 +8,7 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,9 +19,9 @@ import org.springframework.stereotype.Component;
 @Component
 class ProductEventListener extends MailListener<ProductEvent> {
 
-    private final Mails mails;
+    private final MailRepository mails;
 
-    ProductEventListener(Mails mails, MailRetention retention) {
+    ProductEventListener(MailRepository mails, MailRetention retention) {
         super(Topics.PRODUCT_EVENTS, "staff", retention);
         this.mails = mails;
     }

@@ -8,7 +8,7 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -18,9 +18,9 @@ import org.springframework.stereotype.Component;
 @Component
 class CouponMailListener extends MailListener<CouponEvent> {
 
-    private final Mails mails;
+    private final MailRepository mails;
 
-    CouponMailListener(Mails mails, MailRetention retention) {
+    CouponMailListener(MailRepository mails, MailRetention retention) {
         super(Topics.COUPON_EVENTS, "coupons", retention);
         this.mails = mails;
     }

@@ -10,7 +10,7 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -24,9 +24,9 @@ import org.springframework.stereotype.Component;
 @Component
 class SaleMailListener extends MailListener<SaleNotice> {
 
-    private final Mails mails;
+    private final MailRepository mails;
 
-    SaleMailListener(Mails mails, MailRetention retention) {
+    SaleMailListener(MailRepository mails, MailRetention retention) {
         super(Topics.ORDER_QUEUES, "queues", retention);
         this.mails = mails;
     }

@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class CustomerWebhooks {
 
-    private final Deliveries deliveries;
+    private final WebhookDeliveryRepository deliveries;
 
-    CustomerWebhooks(Deliveries deliveries) {
+    CustomerWebhooks(WebhookDeliveryRepository deliveries) {
         this.deliveries = deliveries;
     }
 

@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class InvoiceWebhooks {
 
-    private final Deliveries deliveries;
+    private final WebhookDeliveryRepository deliveries;
 
-    InvoiceWebhooks(Deliveries deliveries) {
+    InvoiceWebhooks(WebhookDeliveryRepository deliveries) {
         this.deliveries = deliveries;
     }
 

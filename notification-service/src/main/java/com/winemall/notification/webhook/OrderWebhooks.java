@@ -18,10 +18,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class OrderWebhooks {
 
-    private final Endpoints endpoints;
-    private final Deliveries deliveries;
+    private final WebhookEndpointRepository endpoints;
+    private final WebhookDeliveryRepository deliveries;
 
-    OrderWebhooks(Endpoints endpoints, Deliveries deliveries) {
+    OrderWebhooks(WebhookEndpointRepository endpoints, WebhookDeliveryRepository deliveries) {
         this.endpoints = endpoints;
         this.deliveries = deliveries;
     }

@@ -33,7 +33,7 @@ class SnapshotTimer extends LeasedJob<SnapshotTimer.Snapshot> {
     static final Duration PERIOD = Duration.ofSeconds(10);
 
     private final Lookups lookups;
-    private final Deliveries deliveries;
+    private final WebhookDeliveryRepository deliveries;
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
     private final JsonMapper json;
@@ -42,7 +42,7 @@ class SnapshotTimer extends LeasedJob<SnapshotTimer.Snapshot> {
 
     SnapshotTimer(
             Lookups lookups,
-            Deliveries deliveries,
+            WebhookDeliveryRepository deliveries,
             JdbcClient jdbc,
             TransactionOperations transaction,
             JsonMapper json,

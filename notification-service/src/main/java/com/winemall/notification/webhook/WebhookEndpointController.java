@@ -44,8 +44,8 @@ class WebhookEndpointController {
 
     private final AdministratorNotices notices;
     private final Clock clock;
-    private final Endpoints endpoints;
-    private final Deliveries deliveries;
+    private final WebhookEndpointRepository endpoints;
+    private final WebhookDeliveryRepository deliveries;
     private final WebhookClient client;
     private final TransactionOperations transaction;
     private final IdGenerator ids;
@@ -53,8 +53,8 @@ class WebhookEndpointController {
     WebhookEndpointController(
             AdministratorNotices notices,
             Clock clock,
-            Endpoints endpoints,
-            Deliveries deliveries,
+            WebhookEndpointRepository endpoints,
+            WebhookDeliveryRepository deliveries,
             WebhookClient client,
             TransactionOperations transaction,
             IdGenerator ids) {
@@ -124,7 +124,7 @@ class WebhookEndpointController {
             if (!endpoints.add(id, body, secret)) {
                 throw new ProblemException(
                         NotificationProblem.TOO_MANY_WEBHOOKS,
-                        "A shop can have " + Endpoints.MAX + " webhooks; delete one first");
+                        "A shop can have " + WebhookEndpointRepository.MAX + " webhooks; delete one first");
             }
             tellAdministrators(SecurityChange.WEBHOOK_ADDED, id, caller);
         });

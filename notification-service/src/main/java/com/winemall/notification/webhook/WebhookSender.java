@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /// a time and never waits for another one. The first failure ends an endpoint's turn, so a dead one
 /// costs the same few calls however many events wait for it.
 @Component
-class WebhookSender extends LeasedJob<Endpoints.Leased> {
+class WebhookSender extends LeasedJob<WebhookEndpointRepository.Leased> {
 
     private static final Logger log = LoggerFactory.getLogger(WebhookSender.class);
 
@@ -38,21 +38,21 @@ class WebhookSender extends LeasedJob<Endpoints.Leased> {
     private static final Duration ENDPOINT_DELAY_MAX = Duration.ofMinutes(5);
     private static final Duration DELIVERY_DELAY_MAX = Duration.ofHours(1);
 
-    private final Endpoints endpoints;
-    private final Deliveries deliveries;
+    private final WebhookEndpointRepository endpoints;
+    private final WebhookDeliveryRepository deliveries;
     private final WebhookClient client;
     private final AdministratorNotices notices;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     WebhookSender(
-            Endpoints endpoints,
-            Deliveries deliveries,
+            WebhookEndpointRepository endpoints,
+            WebhookDeliveryRepository deliveries,
             WebhookClient client,
             AdministratorNotices notices,
             TransactionOperations transaction,
             Clock clock) {
-        super("webhooks", Endpoints.MAX, LEASE, clock);
+        super("webhooks", WebhookEndpointRepository.MAX, LEASE, clock);
         this.endpoints = endpoints;
         this.deliveries = deliveries;
         this.client = client;
@@ -80,17 +80,17 @@ class WebhookSender extends LeasedJob<Endpoints.Leased> {
     }
 
     @Override
-    protected List<Endpoints.Leased> lease(Instant now, Instant until, int max) {
+    protected List<WebhookEndpointRepository.Leased> lease(Instant now, Instant until, int max) {
         return endpoints.lease(now, until, max);
     }
 
     @Override
-    protected Object idOf(Endpoints.Leased endpoint) {
+    protected Object idOf(WebhookEndpointRepository.Leased endpoint) {
         return endpoint.id();
     }
 
     @Override
-    protected void call(Endpoints.Leased endpoint) {
+    protected void call(WebhookEndpointRepository.Leased endpoint) {
         var end = clock.instant().plus(TURN);
         var due = new ArrayDeque<>(deliveries.due(endpoint.id(), DELIVERIES_PER_READ));
         if (due.isEmpty()) {
@@ -114,7 +114,7 @@ class WebhookSender extends LeasedJob<Endpoints.Leased> {
 
     /// An endpoint that has refused one event may take the others, so it waits only for the next
     /// run of the timer.
-    private void backOff(Endpoints.Leased endpoint, Attempt.Result result, int earlierFailures) {
+    private void backOff(WebhookEndpointRepository.Leased endpoint, Attempt.Result result, int earlierFailures) {
         var until =
                 result == Attempt.Result.REFUSED
                         ? Instant.EPOCH
@@ -131,7 +131,7 @@ class WebhookSender extends LeasedJob<Endpoints.Leased> {
         }
     }
 
-    private Attempt.Result deliver(Endpoints.Leased endpoint, WebhookDelivery delivery) {
+    private Attempt.Result deliver(WebhookEndpointRepository.Leased endpoint, WebhookDelivery delivery) {
         var attempt =
                 endpoint.secrets().isEmpty()
                         ? Attempt.unanswered(Attempt.Result.SECRET_UNREADABLE)
@@ -144,7 +144,7 @@ class WebhookSender extends LeasedJob<Endpoints.Leased> {
         return attempt.result();
     }
 
-    private Attempt send(Endpoints.Leased endpoint, WebhookDelivery delivery) {
+    private Attempt send(WebhookEndpointRepository.Leased endpoint, WebhookDelivery delivery) {
         var id = delivery.id().toString();
         var timestamp = Long.toString(clock.instant().getEpochSecond());
         var body = delivery.body().getBytes(UTF_8);

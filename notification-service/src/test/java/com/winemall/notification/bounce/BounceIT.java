@@ -12,7 +12,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.sending.Bounces;
 import com.winemall.test.TestClock;
@@ -52,7 +52,7 @@ class BounceIT {
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
-    private final Mails mails;
+    private final MailRepository mails;
     private final TransactionOperations transaction;
 
     /// Each test has a customer of its own.
@@ -64,7 +64,7 @@ class BounceIT {
     BounceIT(
             @LocalServerPort int port,
             JdbcClient jdbc,
-            Mails mails,
+            MailRepository mails,
             TransactionOperations transaction) {
         // Spring would choose Apache's client, which repeats a request after a 503.
         this.http =

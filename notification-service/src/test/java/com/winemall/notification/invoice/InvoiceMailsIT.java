@@ -19,9 +19,9 @@ import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.mail.MailPriority;
-import com.winemall.notification.mail.MailQueries;
-import com.winemall.notification.mail.MailQueries.MailSummary;
-import com.winemall.notification.mail.MailResends;
+import com.winemall.notification.mail.MailQueryRepository;
+import com.winemall.notification.mail.MailQueryRepository.MailSummary;
+import com.winemall.notification.mail.MailResendRepository;
 import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.provider.ses.SesServer;
@@ -44,11 +44,11 @@ class InvoiceMailsIT {
     private final OrderId order = new OrderId(UuidCreator.getTimeOrderedEpoch());
     private final String address = customer + "@example.com";
     private final MailSending sending;
-    private final MailQueries queries;
-    private final MailResends resends;
+    private final MailQueryRepository queries;
+    private final MailResendRepository resends;
     private final JdbcClient jdbc;
 
-    InvoiceMailsIT(MailSending sending, MailQueries queries, MailResends resends, JdbcClient jdbc) {
+    InvoiceMailsIT(MailSending sending, MailQueryRepository queries, MailResendRepository resends, JdbcClient jdbc) {
         this.sending = sending;
         this.queries = queries;
         this.resends = resends;
@@ -191,7 +191,7 @@ class InvoiceMailsIT {
 
     /// Returns the mails that staff find under the order.
     private List<MailSummary> stored() {
-        var ofOrder = new MailQueries.Filter(order.toString(), null, null, null);
+        var ofOrder = new MailQueryRepository.Filter(order.toString(), null, null, null);
         return queries.list(ofOrder, new Paging(0, 20, null));
     }
 

@@ -2,7 +2,7 @@ package com.winemall.notification.mail;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CustomerId;
-import com.winemall.notification.mail.MailQueries.MailSummary;
+import com.winemall.notification.mail.MailQueryRepository.MailSummary;
 import com.winemall.test.Backends;
 import com.winemall.test.TestClock;
 import com.zaxxer.hikari.HikariConfig;
@@ -20,12 +20,12 @@ public final class MailDatabase {
 
     public final JdbcClient jdbc;
     public final TransactionTemplate transaction;
-    public final Mails mails;
-    public final UnsentMails unsent;
-    public final RecipientChanges recipients;
-    public final OrderReminders reminders;
-    public final MailResends resends;
-    public final MailQueries queries;
+    public final MailRepository mails;
+    public final UnsentMailRepository unsent;
+    public final MailRecipientRepository recipients;
+    public final OrderReminderRepository reminders;
+    public final MailResendRepository resends;
+    public final MailQueryRepository queries;
 
     private MailDatabase() {
         var config = new HikariConfig();
@@ -48,12 +48,12 @@ public final class MailDatabase {
                 .migrate();
         jdbc = JdbcClient.create(dataSource);
         transaction = new TransactionTemplate(new JdbcTransactionManager(dataSource));
-        mails = new Mails(jdbc, UuidCreator::getTimeOrderedEpoch, TestClock.RUNNING);
-        unsent = new UnsentMails(jdbc);
-        recipients = new RecipientChanges(jdbc, TestClock.RUNNING);
-        reminders = new OrderReminders(jdbc, TestClock.RUNNING);
-        resends = new MailResends(jdbc, TestClock.RUNNING);
-        queries = new MailQueries(jdbc, TestClock.RUNNING);
+        mails = new MailRepository(jdbc, UuidCreator::getTimeOrderedEpoch, TestClock.RUNNING);
+        unsent = new UnsentMailRepository(jdbc);
+        recipients = new MailRecipientRepository(jdbc, TestClock.RUNNING);
+        reminders = new OrderReminderRepository(jdbc, TestClock.RUNNING);
+        resends = new MailResendRepository(jdbc, TestClock.RUNNING);
+        queries = new MailQueryRepository(jdbc, TestClock.RUNNING);
     }
 
     /// With empty tables.
@@ -90,7 +90,7 @@ public final class MailDatabase {
     }
 
     public long count(MailStatus status) {
-        return queries.count(new MailQueries.Filter(null, null, status, null));
+        return queries.count(new MailQueryRepository.Filter(null, null, status, null));
     }
 
     /// Mails that wait for an address that is known.

@@ -12,7 +12,7 @@ import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.FulfilmentMail;
 import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Addressee.Customer;
-import com.winemall.notification.mail.MailQueries.MailSummary;
+import com.winemall.notification.mail.MailQueryRepository.MailSummary;
 import com.winemall.settings.RetentionPeriods;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
@@ -130,7 +130,7 @@ class MailRetentionIT {
                         about("order", 1, new Customer(customer)),
                         about("other", 1, new Customer(other))));
 
-        var own = database.queries.list(MailQueries.Filter.of(customer), new Paging(0, 10, null));
+        var own = database.queries.list(MailQueryRepository.Filter.of(customer), new Paging(0, 10, null));
 
         assertThat(own)
                 .extracting(MailSummary::cause)
@@ -151,7 +151,7 @@ class MailRetentionIT {
     }
 
     private List<String> causes() {
-        var all = new MailQueries.Filter(null, null, null, null);
+        var all = new MailQueryRepository.Filter(null, null, null, null);
         return database.queries.list(all, new Paging(0, 10, null)).stream()
                 .map(MailSummary::cause)
                 .toList();

@@ -44,9 +44,9 @@ import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.NotificationTest;
-import com.winemall.notification.mail.MailLocks;
-import com.winemall.notification.mail.Mails;
-import com.winemall.notification.mail.UnsentMails;
+import com.winemall.notification.mail.MailLockRepository;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.UnsentMailRepository;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.restock.RestockNotices.RestockSettings;
 import com.winemall.notification.sending.MailSending;
@@ -90,8 +90,8 @@ class RestockServiceIT {
     private final MailSending sending;
     private final TransactionOperations transaction;
     private final RestockNotices notices;
-    private final RestockSubscriptions restockSubscriptions;
-    private final Mails mails;
+    private final RestockSubscriptionRepository restockSubscriptions;
+    private final MailRepository mails;
 
     /// Each test has a customer and a wine of its own.
     private final CustomerId jane = new CustomerId(UuidCreator.getTimeOrderedEpoch());
@@ -103,8 +103,8 @@ class RestockServiceIT {
             JdbcClient jdbc,
             TransactionOperations transaction,
             RestockNotices notices,
-            RestockSubscriptions restockSubscriptions,
-            Mails mails,
+            RestockSubscriptionRepository restockSubscriptions,
+            MailRepository mails,
             MailSending sending) {
         this.sending = sending;
         this.jdbc = jdbc;
@@ -315,7 +315,7 @@ class RestockServiceIT {
 
     @Test
     void without_the_setting_only_customers_who_ask_get_a_notice(
-            @Autowired UnsentMails unsentMails, @Autowired MailLocks locks) {
+            @Autowired UnsentMailRepository unsentMails, @Autowired MailLockRepository locks) {
         var askedOnly =
                 new RestockNotices(
                         restockSubscriptions,

@@ -10,14 +10,14 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailDatabase;
 import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.MailQueries;
+import com.winemall.notification.mail.MailQueryRepository;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.OpenTransaction;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.SendResult;
-import com.winemall.notification.sending.MailClaims.Attempt;
+import com.winemall.notification.sending.MailClaimRepository.Attempt;
 import com.winemall.notification.sending.TestEmailGateway.Received;
 import com.winemall.notification.template.TestEmails;
 import com.winemall.starter.web.Paging;
@@ -215,7 +215,7 @@ class MailSenderIT {
 
         assertThat(claim(settings, 2)).isEmpty();
         assertThat(mails.findInDoubt())
-                .extracting(MailClaims.InDoubt::id)
+                .extracting(MailClaimRepository.InDoubt::id)
                 .containsExactlyInAnyOrder(mail.id(), unwanted.id());
 
         assertThat(resend(unwanted)).isTrue();
@@ -232,7 +232,7 @@ class MailSenderIT {
         database.write(List.of(mail));
         var outages = new AtomicInteger(1);
         var mails =
-                new MailClaims(
+                new MailClaimRepository(
                         database.jdbc,
                         settings,
                         () -> TestSettings.KOREAN_SHOP,
@@ -479,7 +479,7 @@ class MailSenderIT {
         database.write(List.of(mail));
         var outages = new AtomicInteger(3);
         var mails =
-                new MailClaims(
+                new MailClaimRepository(
                         database.jdbc,
                         settings,
                         () -> TestSettings.KOREAN_SHOP,
@@ -571,7 +571,7 @@ class MailSenderIT {
                 });
         assertThat(
                         database.queries.list(
-                                new MailQueries.Filter(null, "Cellar@Example.com", null, null),
+                                new MailQueryRepository.Filter(null, "Cellar@Example.com", null, null),
                                 new Paging(0, 10, null)))
                 .hasSize(1);
     }

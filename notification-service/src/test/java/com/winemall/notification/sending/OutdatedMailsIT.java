@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class OutdatedMailsIT {
 
     private final MailDatabase database = MailDatabase.empty();
-    private final MailClaims claims =
+    private final MailClaimRepository claims =
             TestSender.claims(database, TestSettings.with(Map.of("per-second", "1000")));
     private final CustomerId customer = database.customer("en");
 
@@ -252,7 +252,7 @@ class OutdatedMailsIT {
         claims.finish(
                 mails.stream()
                         .map(mail ->
-                                new MailClaims.Attempt(
+                                new MailClaimRepository.Attempt(
                                         mail, "subject", null, result, Duration.ZERO))
                         .toList());
     }

@@ -4,7 +4,7 @@ import com.winemall.notification.mail.MailDatabase;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.EmailGateway;
-import com.winemall.notification.sending.MailClaims.Attempt;
+import com.winemall.notification.sending.MailClaimRepository.Attempt;
 import com.winemall.notification.template.TestEmails;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.test.TestClock;
@@ -38,7 +38,7 @@ final class TestSender implements AutoCloseable {
 
     private TestSender(
             MailDatabase database,
-            MailClaims mails,
+            MailClaimRepository mails,
             EmailWriter writer,
             EmailGateway gateway,
             MailSettings settings) {
@@ -79,7 +79,7 @@ final class TestSender implements AutoCloseable {
     }
 
     static TestSender start(
-            MailDatabase database, MailClaims mails, EmailGateway gateway, MailSettings settings) {
+            MailDatabase database, MailClaimRepository mails, EmailGateway gateway, MailSettings settings) {
         return new TestSender(database, mails, TestEmails.WRITER, gateway, settings);
     }
 
@@ -91,8 +91,8 @@ final class TestSender implements AutoCloseable {
         return new TestSender(database, claims(database, settings), writer, gateway, settings);
     }
 
-    static MailClaims claims(MailDatabase database, MailSettings settings) {
-        return new MailClaims(
+    static MailClaimRepository claims(MailDatabase database, MailSettings settings) {
+        return new MailClaimRepository(
                 database.jdbc, settings, () -> TestSettings.KOREAN_SHOP, TestClock.RUNNING);
     }
 

@@ -49,8 +49,8 @@ class WebhooksIT {
     private final TestClock clock = new TestClock(Instant.parse("2026-03-05T05:00:00Z"));
     private final Receiver receiver = new Receiver();
     private final Secret secret = WebhookSignatures.newSecret();
-    private final Endpoints endpoints = endpointsWith(OLD_KEY);
-    private final Deliveries deliveries = new Deliveries(database.jdbc, JsonMapper.shared(), clock);
+    private final WebhookEndpointRepository endpoints = endpointsWith(OLD_KEY);
+    private final WebhookDeliveryRepository deliveries = new WebhookDeliveryRepository(database.jdbc, JsonMapper.shared(), clock);
     private final OrderWebhooks orders = new OrderWebhooks(endpoints, deliveries);
     private final WebhookClient client = new WebhookClient(new WebhookSettings(LOOPBACK, false));
     private final WebhookSender sender =
@@ -183,7 +183,7 @@ class WebhooksIT {
         send();
         receiver.status = 204;
         send();
-        age(Deliveries.RETRIED_FOR.plusSeconds(1));
+        age(WebhookDeliveryRepository.RETRIED_FOR.plusSeconds(1));
         assertThat(count(id, Status.DELIVERED)).isOne();
         assertThat(count(id, Status.FAILED)).isOne();
 
@@ -192,14 +192,14 @@ class WebhooksIT {
         assertThat(receiver.calls).hasSize(3);
         assertThat(receiver.calls.getLast().id()).isEqualTo(receiver.calls.getFirst().id());
 
-        age(Deliveries.KEPT_FOR.plusSeconds(1));
+        age(WebhookDeliveryRepository.KEPT_FOR.plusSeconds(1));
         orders.storeEvents(poll);
         assertThat(count(id, null)).isZero();
     }
 
     @Test
     void slow_endpoints_delay_no_other_endpoint() {
-        for (int i = 1; i < Endpoints.MAX; i++) {
+        for (int i = 1; i < WebhookEndpointRepository.MAX; i++) {
             add("/slow", WebhookTopic.ORDERS);
         }
         var fast = add("/", WebhookTopic.ORDERS);
@@ -210,7 +210,7 @@ class WebhooksIT {
         await().until(() -> count(fast, Status.DELIVERED) == 3);
         assertThat(endpoints.all())
                 .filteredOn(it -> !it.id().equals(fast))
-                .hasSize(Endpoints.MAX - 1)
+                .hasSize(WebhookEndpointRepository.MAX - 1)
                 .allMatch(it -> it.lastResult() == null);
         assertThat(lease(endpoints)).isEmpty();
     }
@@ -254,12 +254,12 @@ class WebhooksIT {
         deliveries.storeTest(add("/", WebhookTopic.ORDERS), UUID.randomUUID());
         receiver.status = 503;
         send();
-        clock.advance(Endpoints.REPORTED_AFTER.dividedBy(2));
+        clock.advance(WebhookEndpointRepository.REPORTED_AFTER.dividedBy(2));
         send();
         assertThat(notices()).isEmpty();
         assertThat(endpoints.all().getFirst().needsAttention()).isFalse();
 
-        clock.advance(Endpoints.REPORTED_AFTER.dividedBy(2));
+        clock.advance(WebhookEndpointRepository.REPORTED_AFTER.dividedBy(2));
         send();
 
         assertThat(notices()).containsExactly("WEBHOOK_FAILING Books false");
@@ -303,7 +303,7 @@ class WebhooksIT {
             assertThat(receiver.calls.getLast().isSignedWith(next.value(), clock)).isTrue();
             assertThat(receiver.calls.getLast().isSignedWith(secret.value(), clock))
                     .isEqualTo(signsWithOld);
-            clock.advance(Endpoints.OVERLAP);
+            clock.advance(WebhookEndpointRepository.OVERLAP);
         }
     }
 
@@ -348,7 +348,7 @@ class WebhooksIT {
 
     @Test
     void a_call_that_times_out_gives_its_connection_back() {
-        for (int i = 0; i <= Endpoints.MAX; i++) {
+        for (int i = 0; i <= WebhookEndpointRepository.MAX; i++) {
             assertThat(post(client, "/slow", 30)).isEqualTo(Result.TIMED_OUT);
         }
 
@@ -404,8 +404,8 @@ class WebhooksIT {
                 .result();
     }
 
-    private Endpoints endpointsWith(String keys) {
-        return new Endpoints(
+    private WebhookEndpointRepository endpointsWith(String keys) {
+        return new WebhookEndpointRepository(
                 database.jdbc,
                 new ServiceKeys(new MockEnvironment().withProperty(ServiceKeys.PROPERTY, keys)),
                 clock);
@@ -430,8 +430,8 @@ class WebhooksIT {
                 .toList();
     }
 
-    private List<Endpoints.Leased> lease(Endpoints from) {
-        return from.lease(clock.instant(), sender.leaseEnd(), Endpoints.MAX);
+    private List<WebhookEndpointRepository.Leased> lease(WebhookEndpointRepository from) {
+        return from.lease(clock.instant(), sender.leaseEnd(), WebhookEndpointRepository.MAX);
     }
 
     private void send() {

@@ -21,16 +21,16 @@ class AuditConclusion {
     private static final Logger log = LoggerFactory.getLogger(AuditConclusion.class);
 
     private final List<Comparison> ownChecks;
-    private final AuditFindings findings;
-    private final AuditResults results;
-    private final AuditProgress progress;
+    private final AuditFindingRepository findings;
+    private final AuditResultRepository results;
+    private final AuditCheckpointRepository progress;
     private final ServiceClients clients;
 
     AuditConclusion(
             List<Comparison> ownChecks,
-            AuditFindings findings,
-            AuditResults results,
-            AuditProgress progress,
+            AuditFindingRepository findings,
+            AuditResultRepository results,
+            AuditCheckpointRepository progress,
             ServiceClients clients) {
         this.ownChecks = ownChecks;
         this.findings = findings;
@@ -49,7 +49,7 @@ class AuditConclusion {
         List<Check> judged = new ArrayList<>(findings.record(scope, checks));
         progress.advance(scope, checks);
         Set<NoticedDataLoss> audited =
-                AuditProgress.nameAllOrdersInDoubt(checks) ? scope.dataLosses() : Set.of();
+                AuditCheckpointRepository.nameAllOrdersInDoubt(checks) ? scope.dataLosses() : Set.of();
         try {
             clients.withToken(DoubtsApi.class, ShopService.ORDERS, authorization)
                     .replace(findings.doubts(audited));

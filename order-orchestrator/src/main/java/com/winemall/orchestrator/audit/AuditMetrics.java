@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.orchestrator.audit.AuditResults.Findings;
+import com.winemall.orchestrator.audit.AuditResultRepository.Findings;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;

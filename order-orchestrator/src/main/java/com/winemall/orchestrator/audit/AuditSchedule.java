@@ -22,23 +22,23 @@ class AuditSchedule {
     private static final Logger log = LoggerFactory.getLogger(AuditSchedule.class);
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(1);
 
-    private final AuditJobs jobs;
+    private final AuditLeaseRepository jobs;
     private final TaskScheduler timers;
     private final ShopAudit audit;
-    private final AuditProgress progress;
+    private final AuditCheckpointRepository progress;
     private final AuditConclusion conclusion;
-    private final AuditResults results;
+    private final AuditResultRepository results;
     private final AuditToken token;
     private final AuditMetrics metrics;
     private final AuditSettings.Schedule settings;
 
     AuditSchedule(
-            AuditJobs jobs,
+            AuditLeaseRepository jobs,
             TaskScheduler timers,
             ShopAudit audit,
-            AuditProgress progress,
+            AuditCheckpointRepository progress,
             AuditConclusion conclusion,
-            AuditResults results,
+            AuditResultRepository results,
             AuditToken token,
             AuditMetrics metrics,
             AuditSettings settings) {
@@ -75,7 +75,7 @@ class AuditSchedule {
     }
 
     /// A run that fails is left unfinished, and so begins again when its lease has expired.
-    private void run(AuditJobs.Job job, AuditTiming timing) {
+    private void run(AuditLeaseRepository.Job job, AuditTiming timing) {
         var percent = new AtomicInteger();
         var renewals =
                 timers.scheduleWithFixedDelay(
@@ -103,7 +103,7 @@ class AuditSchedule {
 
     /// A rule cannot be checked while a service restarts, which says nothing about the shop's data.
     private static void log(Check check) {
-        boolean isBroken = AuditProgress.hasRun(check);
+        boolean isBroken = AuditCheckpointRepository.hasRun(check);
         log.atLevel(isBroken ? Level.ERROR : Level.WARN)
                 .addKeyValue("rule", check.ruleId())
                 .addKeyValue("detail", check.detail())

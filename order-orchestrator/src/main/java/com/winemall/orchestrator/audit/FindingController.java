@@ -50,11 +50,11 @@ class FindingController {
 
     private static final Logger log = LoggerFactory.getLogger(FindingController.class);
 
-    private final AuditFindings findings;
+    private final AuditFindingRepository findings;
     private final ServiceRepairs repairs;
-    private final AuditResults results;
+    private final AuditResultRepository results;
 
-    FindingController(AuditFindings findings, ServiceRepairs repairs, AuditResults results) {
+    FindingController(AuditFindingRepository findings, ServiceRepairs repairs, AuditResultRepository results) {
         this.findings = findings;
         this.repairs = repairs;
         this.results = results;

@@ -35,10 +35,10 @@ class ResyncRepairs implements Repair {
     private static final int AT_ONCE_MAX = 100;
 
     private final ServiceClients clients;
-    private final AuditFindings findings;
+    private final AuditFindingRepository findings;
     private final LostMessages sagas;
 
-    ResyncRepairs(ServiceClients clients, AuditFindings findings, LostMessages sagas) {
+    ResyncRepairs(ServiceClients clients, AuditFindingRepository findings, LostMessages sagas) {
         this.clients = clients;
         this.findings = findings;
         this.sagas = sagas;

@@ -38,7 +38,7 @@ class ShopAudit {
 
     /// Under peak load, email and read model consumers lag. A scheduled audit therefore extends
     /// their grace period to three minutes before it considers an event lost. This must stay below
-    /// [AuditProgress#OVERLAP].
+    /// [AuditCheckpointRepository#OVERLAP].
     private static final Duration LAG_TOLERATED = Duration.ofSeconds(170);
 
     private static final Logger log = LoggerFactory.getLogger(ShopAudit.class);

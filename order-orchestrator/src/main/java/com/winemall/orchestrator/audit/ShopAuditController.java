@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.Check;
-import com.winemall.orchestrator.audit.AuditResults.Findings;
+import com.winemall.orchestrator.audit.AuditResultRepository.Findings;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -26,16 +26,16 @@ class ShopAuditController {
 
     private final AuditSchedule schedule;
     private final ShopAudit audit;
-    private final AuditProgress progress;
+    private final AuditCheckpointRepository progress;
     private final AuditConclusion conclusion;
-    private final AuditResults results;
+    private final AuditResultRepository results;
 
     ShopAuditController(
             AuditSchedule schedule,
             ShopAudit audit,
-            AuditProgress progress,
+            AuditCheckpointRepository progress,
             AuditConclusion conclusion,
-            AuditResults results) {
+            AuditResultRepository results) {
         this.schedule = schedule;
         this.audit = audit;
         this.progress = progress;

@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.saga;
 
-import com.winemall.orchestrator.saga.SagaQueries.Minute;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Minute;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,10 +16,10 @@ public class EndedSagas {
 
     private static final int MINUTES = 60;
 
-    private final SagaQueries queries;
+    private final SagaQueryRepository queries;
     private final NavigableMap<Instant, Minute> counted = new TreeMap<>();
 
-    EndedSagas(SagaQueries queries) {
+    EndedSagas(SagaQueryRepository queries) {
         this.queries = queries;
     }
 

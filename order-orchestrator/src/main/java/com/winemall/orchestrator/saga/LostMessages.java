@@ -3,7 +3,7 @@ package com.winemall.orchestrator.saga;
 import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.orchestrator.saga.Sagas.Logged;
+import com.winemall.orchestrator.saga.SagaRepository.Logged;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +17,12 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class LostMessages {
 
-    private final Sagas sagas;
-    private final SagaQueries queries;
+    private final SagaRepository sagas;
+    private final SagaQueryRepository queries;
     private final Decider decider;
     private final Outbox outbox;
 
-    LostMessages(Sagas sagas, SagaQueries queries, Decider decider, Outbox outbox) {
+    LostMessages(SagaRepository sagas, SagaQueryRepository queries, Decider decider, Outbox outbox) {
         this.sagas = sagas;
         this.queries = queries;
         this.decider = decider;
@@ -32,7 +32,7 @@ public class LostMessages {
     /// Returns the saga's last outcome if it says that the order can be paid or is cancelled.
     public Optional<OrderOutcome> outcomeWithMail(OrderId order) {
         return queries.find(order)
-                .map(SagaQueries.Entry::saga)
+                .map(SagaQueryRepository.Entry::saga)
                 .filter(saga -> saga.state() != SagaState.ORDER_PAID)
                 .flatMap(saga ->
                         decider.definitionOf(saga)

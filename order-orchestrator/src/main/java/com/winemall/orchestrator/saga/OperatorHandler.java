@@ -14,13 +14,13 @@ import org.springframework.transaction.annotation.Transactional;
 public class OperatorHandler {
 
     private final SagaHandler handler;
-    private final SagaQueries queries;
+    private final SagaQueryRepository queries;
     private final Decider decider;
     private final Outbox outbox;
     private final Clock clock;
 
     OperatorHandler(
-            SagaHandler handler, SagaQueries queries, Decider decider, Outbox outbox, Clock clock) {
+            SagaHandler handler, SagaQueryRepository queries, Decider decider, Outbox outbox, Clock clock) {
         this.handler = handler;
         this.queries = queries;
         this.decider = decider;

@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.saga;
 
-import com.winemall.orchestrator.saga.SagaQueries.Group;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Group;
 import com.winemall.starter.jobs.PolledGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -16,13 +16,13 @@ import org.springframework.stereotype.Component;
 @Component
 class SagaGauges {
 
-    private final SagaQueries queries;
+    private final SagaQueryRepository queries;
     private final Clock clock;
     private final MultiGauge open;
     private final MultiGauge oldest;
     private final MultiGauge stuck;
 
-    SagaGauges(SagaQueries queries, Clock clock, PolledGauges gauges, MeterRegistry meters) {
+    SagaGauges(SagaQueryRepository queries, Clock clock, PolledGauges gauges, MeterRegistry meters) {
         this.queries = queries;
         this.clock = clock;
         this.open =

@@ -3,7 +3,7 @@ package com.winemall.orchestrator.saga;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
-import com.winemall.orchestrator.saga.Sagas.Logged;
+import com.winemall.orchestrator.saga.SagaRepository.Logged;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,12 +29,12 @@ public class SagaHandler {
 
     private static final Logger log = LoggerFactory.getLogger(SagaHandler.class);
 
-    private final Sagas sagas;
+    private final SagaRepository sagas;
     private final Decider decider;
     private final SagaMetrics metrics;
     private final Clock clock;
 
-    SagaHandler(Sagas sagas, Decider decider, SagaMetrics metrics, Clock clock) {
+    SagaHandler(SagaRepository sagas, Decider decider, SagaMetrics metrics, Clock clock) {
         this.sagas = sagas;
         this.decider = decider;
         this.metrics = metrics;

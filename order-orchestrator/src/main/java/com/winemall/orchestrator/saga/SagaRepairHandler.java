@@ -7,7 +7,7 @@ import com.winemall.orchestrator.saga.Saga.Cancellation;
 import com.winemall.orchestrator.saga.Saga.Reservation;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
-import com.winemall.orchestrator.saga.Sagas.Logged;
+import com.winemall.orchestrator.saga.SagaRepository.Logged;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -27,14 +27,14 @@ public class SagaRepairHandler {
 
     private static final String NOTE = "repair of a finding of the audit";
 
-    private final Sagas sagas;
+    private final SagaRepository sagas;
     private final OperatorHandler operators;
     private final Decider decider;
     private final SagaTimes times;
     private final Clock clock;
 
     SagaRepairHandler(
-            Sagas sagas, OperatorHandler operators, Decider decider, SagaTimes times, Clock clock) {
+            SagaRepository sagas, OperatorHandler operators, Decider decider, SagaTimes times, Clock clock) {
         this.sagas = sagas;
         this.operators = operators;
         this.decider = decider;

@@ -27,12 +27,12 @@ class SagaTimer implements PollingJob {
     private static final List<SagaConsumer> ROUTE =
             List.of(EVENTS, REPLIES, STOCK, COUPONS, REPLIES);
 
-    private final Sagas sagas;
+    private final SagaRepository sagas;
     private final SagaHandler handler;
     private final Outbox outbox;
     private final ResendWatermark watermark;
 
-    SagaTimer(Sagas sagas, SagaHandler handler, Outbox outbox, ResendWatermarkFactory watermarks) {
+    SagaTimer(SagaRepository sagas, SagaHandler handler, Outbox outbox, ResendWatermarkFactory watermarks) {
         this.sagas = sagas;
         this.handler = handler;
         this.outbox = outbox;

@@ -51,30 +51,30 @@ class AuditScheduleIT {
     private static final AuditRule OF_ORDERS = AuditRule.DUE_ORDER_IS_HANDLED;
     private static final AuditRule OF_PRODUCTS = AuditRule.HELD_MATCHES_HOLDS;
     private static final Duration INTERVAL = Duration.ofMinutes(15);
-    private static final Duration RECHECK = AuditResults.RECHECK_DELAY;
+    private static final Duration RECHECK = AuditResultRepository.RECHECK_DELAY;
     private static final AuditTiming QUIET = new AuditTiming(Set.of(), false);
     private static final NoticedDataLoss DATA_LOSS =
             new NoticedDataLoss("order-service", Instant.parse("2026-03-05T04:00:00.123456Z"));
     private static final String SECRET = "a secret that is long enough for a test";
 
-    private final AuditJobs jobs;
+    private final AuditLeaseRepository jobs;
     private final TaskScheduler timers;
     private final TestClock clock;
     private final SagaFacts sagas;
-    private final AuditResults results;
-    private final AuditFindings findings;
+    private final AuditResultRepository results;
+    private final AuditFindingRepository findings;
     private final JdbcClient jdbc;
     private final RestTestClient http;
     private SimpleMeterRegistry meters;
     private FakeServices services;
 
     AuditScheduleIT(
-            AuditJobs jobs,
+            AuditLeaseRepository jobs,
             TaskScheduler timers,
             TestClock clock,
             SagaFacts sagas,
-            AuditResults results,
-            AuditFindings findings,
+            AuditResultRepository results,
+            AuditFindingRepository findings,
             JdbcClient jdbc,
             @LocalServerPort int port) {
         this.jobs = jobs;
@@ -198,7 +198,7 @@ class AuditScheduleIT {
 
         schedule.runIfDue();
         assertThat(services.secrets()).isEmpty();
-        leaseAgesBy(AuditJobs.LEASE);
+        leaseAgesBy(AuditLeaseRepository.LEASE);
         schedule.runIfDue();
 
         assertThat(services.secrets()).hasSize(1);
@@ -207,7 +207,7 @@ class AuditScheduleIT {
     @Test
     void an_expired_lease_does_not_change_the_schedule() {
         var late = jobs.claim(true, QUIET).orElseThrow();
-        leaseAgesBy(AuditJobs.LEASE);
+        leaseAgesBy(AuditLeaseRepository.LEASE);
         schedule(INTERVAL).runIfDue();
 
         jobs.finish(late, Duration.ZERO);
@@ -296,7 +296,7 @@ class AuditScheduleIT {
 
             await().untilAsserted(
                             () -> assertThat(results.latest().percentDone()).isBetween(1, 99));
-            leaseAgesBy(AuditJobs.LEASE);
+            leaseAgesBy(AuditLeaseRepository.LEASE);
             await().until(jobs::isLeased);
             assertThat(jobs.claim(true, QUIET)).isEmpty();
         } finally {
@@ -312,7 +312,7 @@ class AuditScheduleIT {
         jobs.request(AuditKind.CHANGES);
         var killed = jobs.claim(false, QUIET).orElseThrow();
 
-        leaseAgesBy(AuditJobs.LEASE);
+        leaseAgesBy(AuditLeaseRepository.LEASE);
         var next = jobs.claim(false, QUIET).orElseThrow();
 
         assertThat(next.kind()).isEqualTo(AuditKind.EVERYTHING);
@@ -329,7 +329,7 @@ class AuditScheduleIT {
 
         assertThat(jobs.claim(true, QUIET)).isEmpty();
         jobs.finish(first, INTERVAL);
-        assertThat(jobs.claim(true, QUIET)).map(AuditJobs.Job::kind).contains(AuditKind.CHANGES);
+        assertThat(jobs.claim(true, QUIET)).map(AuditLeaseRepository.Job::kind).contains(AuditKind.CHANGES);
     }
 
     @Test
@@ -392,7 +392,7 @@ class AuditScheduleIT {
         becomesDue();
         schedule.runIfDue();
         assertThat(services.secrets()).hasSize(1);
-        clock.advance(AuditJobs.POSTPONEMENT_MAX);
+        clock.advance(AuditLeaseRepository.POSTPONEMENT_MAX);
         schedule.runIfDue();
 
         assertThat(services.secrets()).hasSize(2);
@@ -423,7 +423,7 @@ class AuditScheduleIT {
 
     private AuditSchedule schedule(Duration interval) {
         var settings = new AuditSettings(new AuditSettings.Schedule(interval));
-        var progress = new AuditProgress(jdbc, findings, clock);
+        var progress = new AuditCheckpointRepository(jdbc, findings, clock);
         return new AuditSchedule(
                 jobs,
                 timers,

@@ -31,12 +31,12 @@ class FindingsIT {
     private static final AuditRule RULE = AuditRule.PAYMENT_MATCHES_PROVIDER;
 
     private final JdbcClient jdbc;
-    private final AuditFindings findings;
+    private final AuditFindingRepository findings;
     private final RestTestClient http;
 
     private UUID old;
 
-    FindingsIT(JdbcClient jdbc, AuditFindings findings, @LocalServerPort int port) {
+    FindingsIT(JdbcClient jdbc, AuditFindingRepository findings, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.findings = findings;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();

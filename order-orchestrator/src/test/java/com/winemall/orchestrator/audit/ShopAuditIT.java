@@ -49,12 +49,12 @@ class ShopAuditIT {
 
     private final TestClock clock;
     private final SagaFacts sagas;
-    private final AuditProgress progress;
-    private final AuditFindings findings;
+    private final AuditCheckpointRepository progress;
+    private final AuditFindingRepository findings;
     private final OtherServices mall;
     private FakeServices services;
 
-    ShopAuditIT(TestClock clock, SagaFacts sagas, AuditProgress progress, AuditFindings findings) {
+    ShopAuditIT(TestClock clock, SagaFacts sagas, AuditCheckpointRepository progress, AuditFindingRepository findings) {
         this.clock = clock;
         this.sagas = sagas;
         this.progress = progress;
@@ -488,7 +488,7 @@ class ShopAuditIT {
     @Test
     void the_same_changes_are_checked_again_if_a_service_did_not_answer() {
         straysFoundIn(progress.everything());
-        var since = clock.instant().minus(AuditProgress.OVERLAP);
+        var since = clock.instant().minus(AuditCheckpointRepository.OVERLAP);
         clock.advance(Duration.ofSeconds(1));
         services.dies("/products/audit/live-holds");
         services.haveChanged(List.of(strayHold()));

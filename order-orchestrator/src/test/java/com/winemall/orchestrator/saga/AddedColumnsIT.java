@@ -30,7 +30,7 @@ class AddedColumnsIT {
     private final SagaHandler handler;
     private final OperatorHandler operators;
     private final EarlyReplies earlyReplies;
-    private final SagaQueries queries;
+    private final SagaQueryRepository queries;
     private final TransactionOperations transaction;
     private final TestClock clock;
     private final OtherServices mall;
@@ -40,7 +40,7 @@ class AddedColumnsIT {
             SagaHandler handler,
             OperatorHandler operators,
             EarlyReplies earlyReplies,
-            SagaQueries queries,
+            SagaQueryRepository queries,
             TransactionOperations transaction,
             TestClock clock) {
         this.database = database;

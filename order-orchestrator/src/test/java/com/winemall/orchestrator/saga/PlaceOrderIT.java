@@ -55,11 +55,11 @@ class PlaceOrderIT {
 
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
 
-    private final SagaQueries queries;
+    private final SagaQueryRepository queries;
     private final TestClock clock;
     private final OtherServices mall;
 
-    PlaceOrderIT(SagaQueries queries, TestClock clock) {
+    PlaceOrderIT(SagaQueryRepository queries, TestClock clock) {
         this.queries = queries;
         this.clock = clock;
         this.mall = new OtherServices(clock);

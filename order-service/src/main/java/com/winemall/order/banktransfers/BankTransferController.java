@@ -39,13 +39,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class BankTransferController {
 
-    private final BankTransfers transfers;
+    private final BankTransferRepository transfers;
     private final BankTransferViews views;
     private final DecideTransfersHandler deciding;
     private final OrderMatcher matcher;
 
     BankTransferController(
-            BankTransfers transfers,
+            BankTransferRepository transfers,
             BankTransferViews views,
             DecideTransfersHandler deciding,
             OrderMatcher matcher) {

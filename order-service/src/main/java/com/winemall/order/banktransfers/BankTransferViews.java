@@ -24,13 +24,13 @@ import org.springframework.stereotype.Component;
 @Component
 class BankTransferViews {
 
-    private final BankTransfers transfers;
+    private final BankTransferRepository transfers;
     private final OrderMatcher matcher;
     private final SeparationOfDuties duties;
     private final Clock clock;
 
     BankTransferViews(
-            BankTransfers transfers, OrderMatcher matcher, SeparationOfDuties duties, Clock clock) {
+            BankTransferRepository transfers, OrderMatcher matcher, SeparationOfDuties duties, Clock clock) {
         this.transfers = transfers;
         this.matcher = matcher;
         this.duties = duties;

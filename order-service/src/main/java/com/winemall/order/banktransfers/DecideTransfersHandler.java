@@ -12,7 +12,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
-import com.winemall.order.sales.StaffDecisions;
+import com.winemall.order.sales.StaffDecisionRepository;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.web.Caller;
@@ -41,21 +41,21 @@ class DecideTransfersHandler {
 
     private static final Logger log = LoggerFactory.getLogger(DecideTransfersHandler.class);
 
-    private final BankTransfers transfers;
+    private final BankTransferRepository transfers;
     private final OrderMatcher matcher;
     private final OrderBatches batches;
     private final SeparationOfDuties duties;
-    private final StaffDecisions decisions;
+    private final StaffDecisionRepository decisions;
     private final TransactionTemplate transaction;
     private final IdGenerator ids;
     private final Clock clock;
 
     DecideTransfersHandler(
-            BankTransfers transfers,
+            BankTransferRepository transfers,
             OrderMatcher matcher,
             OrderBatches batches,
             SeparationOfDuties duties,
-            StaffDecisions decisions,
+            StaffDecisionRepository decisions,
             TransactionTemplate transaction,
             IdGenerator ids,
             Clock clock) {

@@ -4,8 +4,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.TransferReference;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
-import com.winemall.order.orders.OrderList;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderListRepository;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.web.Caller;
@@ -26,11 +26,11 @@ import org.springframework.stereotype.Component;
 @Component
 class OrderMatcher {
 
-    private final Orders orders;
-    private final OrderList list;
+    private final OrderRepository orders;
+    private final OrderListRepository list;
     private final Members members;
 
-    OrderMatcher(Orders orders, OrderList list, Members members) {
+    OrderMatcher(OrderRepository orders, OrderListRepository list, Members members) {
         this.orders = orders;
         this.list = list;
         this.members = members;

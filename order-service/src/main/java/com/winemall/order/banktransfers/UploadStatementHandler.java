@@ -40,7 +40,7 @@ class UploadStatementHandler {
 
     private static final int DOMESTIC_NUMBER_LENGTH_MIN = 6;
 
-    private final BankTransfers transfers;
+    private final BankTransferRepository transfers;
     private final OrderMatcher matcher;
     private final TransactionTemplate transaction;
     private final CurrentSettings settings;
@@ -48,7 +48,7 @@ class UploadStatementHandler {
     private final Clock clock;
 
     UploadStatementHandler(
-            BankTransfers transfers,
+            BankTransferRepository transfers,
             OrderMatcher matcher,
             TransactionTemplate transaction,
             CurrentSettings settings,
@@ -69,7 +69,7 @@ class UploadStatementHandler {
                 .anyMatch(it -> it.line().bookedOn().isAfter(today.plusDays(DAYS_AHEAD_MAX)))) {
             throw StatementFault.UNREADABLE_DATE.problem();
         }
-        var oldest = today.minusDays(BankTransfers.KNOWN_FOR_DAYS);
+        var oldest = today.minusDays(BankTransferRepository.KNOWN_FOR_DAYS);
         var recent = all.stream().filter(it -> !it.line().bookedOn().isBefore(oldest)).toList();
         var named = matcher.byNumber(recent.stream().map(Item::line).toList());
         var lines =

@@ -12,9 +12,9 @@ import org.springframework.stereotype.Component;
 @Component
 class WithdrawnEntries implements OrderBatchListener {
 
-    private final BankTransfers transfers;
+    private final BankTransferRepository transfers;
 
-    WithdrawnEntries(BankTransfers transfers) {
+    WithdrawnEntries(BankTransferRepository transfers) {
         this.transfers = transfers;
     }
 

@@ -2,7 +2,7 @@ package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.BoxRules;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
@@ -38,9 +38,9 @@ import org.springframework.web.bind.annotation.RestController;
 class BoxController {
 
     private final OrderBatches batches;
-    private final Orders orders;
+    private final OrderRepository orders;
 
-    BoxController(OrderBatches batches, Orders orders) {
+    BoxController(OrderBatches batches, OrderRepository orders) {
         this.batches = batches;
         this.orders = orders;
     }

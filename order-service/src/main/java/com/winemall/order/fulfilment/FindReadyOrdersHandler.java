@@ -1,7 +1,7 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.core.order.Order;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
@@ -28,10 +28,10 @@ class FindReadyOrdersHandler {
                     .timeoutDuration(Duration.ZERO)
                     .build();
 
-    private final OrderList orders;
+    private final OrderListRepository orders;
     private final Map<CustomerId, RateLimiter> limits = new ConcurrentHashMap<>();
 
-    FindReadyOrdersHandler(OrderList orders) {
+    FindReadyOrdersHandler(OrderListRepository orders) {
         this.orders = orders;
     }
 

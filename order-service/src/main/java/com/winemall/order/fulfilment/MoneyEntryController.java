@@ -2,7 +2,7 @@ package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.MoneyEntry.Kind;
 import com.winemall.order.orders.core.order.MoneyEntry.Means;
@@ -37,9 +37,9 @@ import org.springframework.web.bind.annotation.RestController;
 class MoneyEntryController {
 
     private final RecordMoneyHandler recording;
-    private final OrderList orders;
+    private final OrderListRepository orders;
 
-    MoneyEntryController(RecordMoneyHandler recording, OrderList orders) {
+    MoneyEntryController(RecordMoneyHandler recording, OrderListRepository orders) {
         this.recording = recording;
         this.orders = orders;
     }
@@ -57,7 +57,7 @@ class MoneyEntryController {
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/direct-payments")
     PageOf<OrderView> list(
-            @RequestParam OrderList.OpenMoney state,
+            @RequestParam OrderListRepository.OpenMoney state,
             @RequestParam(required = false) @Nullable PaymentMethod way,
             @Valid Paging paging) {
         paging.refuseAfter();

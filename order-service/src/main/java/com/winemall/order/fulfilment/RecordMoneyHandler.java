@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderWatchers;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules;
@@ -17,13 +17,13 @@ import org.springframework.stereotype.Component;
 @Component
 class RecordMoneyHandler {
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
     private final OrderWatchers watchers;
     private final AnswerTimeouts timeouts;
 
     RecordMoneyHandler(
-            Orders orders, OrderBatches batches, OrderWatchers watchers, AnswerTimeouts timeouts) {
+            OrderRepository orders, OrderBatches batches, OrderWatchers watchers, AnswerTimeouts timeouts) {
         this.orders = orders;
         this.batches = batches;
         this.watchers = watchers;

@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.ShippingController.NewShipment;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -41,7 +41,7 @@ class ShipmentImportController {
 
     private static final Logger log = LoggerFactory.getLogger(ShipmentImportController.class);
 
-    private final OrderList list;
+    private final OrderListRepository list;
     private final OrderBatches batches;
     private final SeparationOfDuties duties;
     private final Carriers carriers;
@@ -49,7 +49,7 @@ class ShipmentImportController {
     private final Clock clock;
 
     ShipmentImportController(
-            OrderList list,
+            OrderListRepository list,
             OrderBatches batches,
             SeparationOfDuties duties,
             Carriers carriers,

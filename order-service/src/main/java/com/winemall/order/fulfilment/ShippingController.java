@@ -4,7 +4,7 @@ import static com.winemall.order.fulfilment.FulfilmentAnswers.done;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
@@ -44,14 +44,14 @@ class ShippingController {
     private final OrderBatches batches;
     private final Supplier<OrderSettings> settings;
     private final Carriers carriers;
-    private final OrderList list;
+    private final OrderListRepository list;
     private final Clock clock;
 
     ShippingController(
             OrderBatches batches,
             Supplier<OrderSettings> settings,
             Carriers carriers,
-            OrderList list,
+            OrderListRepository list,
             Clock clock) {
         this.batches = batches;
         this.settings = settings;

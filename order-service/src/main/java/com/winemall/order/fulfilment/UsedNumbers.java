@@ -1,6 +1,6 @@
 package com.winemall.order.fulfilment;
 
-import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class UsedNumbers {
     private final Map<String, List<Order>> orders = new HashMap<>();
 
     /// Looks up the orders that were sent under these numbers.
-    UsedNumbers(OrderList list, Collection<String> numbers, Instant now) {
+    UsedNumbers(OrderListRepository list, Collection<String> numbers, Instant now) {
         var plain = numbers.stream().map(TrackingNumbers::plain).collect(Collectors.toSet());
         for (var order : list.sentUnder(plain, now.minus(REMEMBERED_FOR))) {
             if (order.handover().shipment() != null) {

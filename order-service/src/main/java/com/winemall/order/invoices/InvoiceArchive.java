@@ -16,7 +16,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 
 /// A month's documents as a ZIP file, with a list of them. It holds one PDF at a time, and no
 /// connection while it writes.
-record InvoiceArchive(Invoices invoices, List<UUID> ids) implements StreamingResponseBody {
+record InvoiceArchive(InvoiceRepository invoices, List<UUID> ids) implements StreamingResponseBody {
 
     private static final int BATCH = 200;
 

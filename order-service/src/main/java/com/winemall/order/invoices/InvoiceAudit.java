@@ -7,7 +7,7 @@ import com.winemall.audit.ComputedInvariant;
 import com.winemall.audit.Invariant;
 import com.winemall.audit.Violation;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.changes.ChangeNumbers;
+import com.winemall.order.orders.changes.ChangeNumberRepository;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,9 +54,9 @@ class InvoiceAudit {
     @Bean
     ComputedInvariant invoicesMatchBookings(
             InvoiceStates states,
-            Invoices invoices,
-            InvoiceTasks tasks,
-            ChangeNumbers changes,
+            InvoiceRepository invoices,
+            InvoiceTaskRepository tasks,
+            ChangeNumberRepository changes,
             PlatformTransactionManager transactions) {
         var snapshot = new TransactionTemplate(transactions);
         snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
@@ -68,7 +68,7 @@ class InvoiceAudit {
     }
 
     private record Sums(
-            InvoiceStates states, Invoices invoices, InvoiceTasks tasks, ChangeNumbers changes) {
+            InvoiceStates states, InvoiceRepository invoices, InvoiceTaskRepository tasks, ChangeNumberRepository changes) {
 
         List<Violation> violations(@Nullable Set<UUID> ids) {
             var invoicing = states.storedSettings().invoices();

@@ -46,15 +46,15 @@ class InvoiceController implements InvoiceLookupApi {
     /// For this long, staff are told of a data loss and of missing letters.
     private static final Duration RECENT = Duration.ofDays(7);
 
-    private final Invoices invoices;
-    private final InvoiceTasks tasks;
+    private final InvoiceRepository invoices;
+    private final InvoiceTaskRepository tasks;
     private final DataLosses dataLosses;
     private final CurrentSettings settings;
     private final Clock clock;
 
     InvoiceController(
-            Invoices invoices,
-            InvoiceTasks tasks,
+            InvoiceRepository invoices,
+            InvoiceTaskRepository tasks,
             DataLosses dataLosses,
             CurrentSettings settings,
             Clock clock) {
@@ -199,7 +199,7 @@ class InvoiceController implements InvoiceLookupApi {
     record InvoiceStatus(
             boolean enabled,
             long failing,
-            List<InvoiceTasks.InvoiceFailure> failures,
+            List<InvoiceTaskRepository.InvoiceFailure> failures,
             List<InvoiceView> withMissingLetters,
             @Nullable LostInvoices dataLoss) {}
 

@@ -7,7 +7,7 @@ import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.invoices.document.Invoice;
 import com.winemall.order.invoices.document.InvoiceRenderer;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.shop.Members;
@@ -42,9 +42,9 @@ class InvoiceIssuer {
 
     private final InvoiceRenderer renderer = new InvoiceRenderer();
     private final InvoiceStates states;
-    private final InvoiceTasks tasks;
-    private final Invoices invoices;
-    private final Orders orders;
+    private final InvoiceTaskRepository tasks;
+    private final InvoiceRepository invoices;
+    private final OrderRepository orders;
     private final Members members;
     private final ShippingStop stop;
     private final DataLosses dataLosses;
@@ -56,9 +56,9 @@ class InvoiceIssuer {
 
     InvoiceIssuer(
             InvoiceStates states,
-            InvoiceTasks tasks,
-            Invoices invoices,
-            Orders orders,
+            InvoiceTaskRepository tasks,
+            InvoiceRepository invoices,
+            OrderRepository orders,
             Members members,
             ShippingStop stop,
             DataLosses dataLosses,
@@ -90,7 +90,7 @@ class InvoiceIssuer {
 
     /// @return false if nothing can be issued now, because another instance is at work or a data
     ///   loss has not been audited yet
-    boolean handle(InvoiceTasks.Task task) {
+    boolean handle(InvoiceTaskRepository.Task task) {
         var id = task.orderId();
         var shop = states.storedSettings();
         var state = states.of(id, shop.invoices());
@@ -133,7 +133,7 @@ class InvoiceIssuer {
                                 state.issued(),
                                 shop,
                                 today,
-                                () -> Invoices.number(series, invoices.nextNumberOf(series)));
+                                () -> InvoiceRepository.number(series, invoices.nextNumberOf(series)));
         for (var document : due) {
             var event = event(order, document.content(), now);
             invoices.insert(event, document, renderer.render(document.content()), keptUntil);

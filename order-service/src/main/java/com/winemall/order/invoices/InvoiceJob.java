@@ -1,6 +1,6 @@
 package com.winemall.order.invoices;
 
-import com.winemall.order.orders.changes.ChangeNumbers;
+import com.winemall.order.orders.changes.ChangeNumberRepository;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.Worker;
 import com.winemall.starter.jobs.PolledGauges;
@@ -39,8 +39,8 @@ class InvoiceJob extends Worker {
     private final QuietMoment quiet = new QuietMoment();
     private final InvoiceIssuer issuer;
     private final InvoiceStates states;
-    private final InvoiceTasks tasks;
-    private final ChangeNumbers changes;
+    private final InvoiceTaskRepository tasks;
+    private final ChangeNumberRepository changes;
     private final RushDetector rush;
     private final CurrentSettings settings;
     private final TransactionOperations transaction;
@@ -51,8 +51,8 @@ class InvoiceJob extends Worker {
     InvoiceJob(
             InvoiceIssuer issuer,
             InvoiceStates states,
-            InvoiceTasks tasks,
-            ChangeNumbers changes,
+            InvoiceTaskRepository tasks,
+            ChangeNumberRepository changes,
             RushDetector rush,
             CurrentSettings settings,
             TransactionOperations transaction,
@@ -141,14 +141,14 @@ class InvoiceJob extends Worker {
         if (read.isEmpty()) {
             return false;
         }
-        var changed = read.stream().map(ChangeNumbers.Change::orderId).collect(Collectors.toSet());
+        var changed = read.stream().map(ChangeNumberRepository.Change::orderId).collect(Collectors.toSet());
         tasks.add(states.bookedSums(changed, settings.get().invoices()).keySet(), clock.instant());
         tasks.moveCursor(read.getLast().number());
         return true;
     }
 
     /// An order that fails waits for its next attempt, and the others go on.
-    private boolean attempt(InvoiceTasks.Task task) {
+    private boolean attempt(InvoiceTaskRepository.Task task) {
         try {
             return issuer.handle(task);
         } catch (RuntimeException | LinkageError e) {

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.BuyerRepository;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Duration;
@@ -21,9 +21,9 @@ import org.springframework.stereotype.Component;
 @Component
 class InvoiceRetention implements RetentionPolicyProvider {
 
-    private final Buyers buyers;
+    private final BuyerRepository buyers;
 
-    InvoiceRetention(Buyers buyers) {
+    InvoiceRetention(BuyerRepository buyers) {
         this.buyers = buyers;
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 record InvoiceState(
         List<Booking> bookings,
         List<IssuedDocument> issued,
-        BillingAddresses.@Nullable Stored address) {
+        BillingAddressRepository.@Nullable Stored address) {
 
     /// Each change costs two numbers and two mails, so a customer has only a few. Staff have any
     /// number.

@@ -2,8 +2,8 @@ package com.winemall.order.invoices;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.statement.Booking;
-import com.winemall.order.backoffice.statement.MoneyMovements;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.settings.Invoicing;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.settings.SettingsReadModel;
@@ -19,17 +19,17 @@ import org.springframework.stereotype.Component;
 @Component
 class InvoiceStates {
 
-    private final MoneyMovements movements;
-    private final Invoices invoices;
-    private final BillingAddresses addresses;
-    private final Orders orders;
+    private final MoneyMovementRepository movements;
+    private final InvoiceRepository invoices;
+    private final BillingAddressRepository addresses;
+    private final OrderRepository orders;
     private final SettingsReadModel settings;
 
     InvoiceStates(
-            MoneyMovements movements,
-            Invoices invoices,
-            BillingAddresses addresses,
-            Orders orders,
+            MoneyMovementRepository movements,
+            InvoiceRepository invoices,
+            BillingAddressRepository addresses,
+            OrderRepository orders,
             SettingsReadModel settings) {
         this.movements = movements;
         this.invoices = invoices;
@@ -59,7 +59,7 @@ class InvoiceStates {
     }
 
     /// An order that reinstates another has that one's billing address until it gets its own.
-    private Optional<BillingAddresses.Stored> addressOf(OrderId order) {
+    private Optional<BillingAddressRepository.Stored> addressOf(OrderId order) {
         return addresses
                 .of(order)
                 .or(() ->

@@ -1,6 +1,6 @@
 package com.winemall.order.invoices;
 
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.NoStaffDecision;
@@ -36,22 +36,22 @@ class OrderInvoiceController {
     private static final Problem BILLING_ADDRESS_FIXED =
             new Problem("BILLING_ADDRESS_FIXED", 409, "The billing address cannot be changed");
 
-    private final Orders orders;
-    private final Invoices invoices;
+    private final OrderRepository orders;
+    private final InvoiceRepository invoices;
     private final InvoiceStates states;
-    private final InvoiceTasks tasks;
-    private final BillingAddresses addresses;
+    private final InvoiceTaskRepository tasks;
+    private final BillingAddressRepository addresses;
     private final SeparationOfDuties duties;
     private final CurrentSettings settings;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     OrderInvoiceController(
-            Orders orders,
-            Invoices invoices,
+            OrderRepository orders,
+            InvoiceRepository invoices,
             InvoiceStates states,
-            InvoiceTasks tasks,
-            BillingAddresses addresses,
+            InvoiceTaskRepository tasks,
+            BillingAddressRepository addresses,
             SeparationOfDuties duties,
             CurrentSettings settings,
             TransactionOperations transaction,
@@ -135,7 +135,7 @@ class OrderInvoiceController {
     @GetMapping("/api/billing-addresses/latest")
     LatestBillingAddress latestBillingAddress(Caller caller) {
         return new LatestBillingAddress(
-                addresses.latestOf(caller.id()).map(BillingAddresses.Stored::address).orElse(null));
+                addresses.latestOf(caller.id()).map(BillingAddressRepository.Stored::address).orElse(null));
     }
 
     private Order order(Caller caller, UUID id, boolean isStaff) {

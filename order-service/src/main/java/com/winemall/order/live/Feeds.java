@@ -3,7 +3,7 @@ package com.winemall.order.live;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeListener;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -30,7 +30,7 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
     private final Clock clock;
     private final OrderReader reader;
 
-    Feeds(Orders orders, MeterRegistry meters, Clock clock) {
+    Feeds(OrderRepository orders, MeterRegistry meters, Clock clock) {
         this.clock = clock;
         this.reader = new OrderReader(orders, meters, clock, this);
         Gauge.builder(

@@ -3,7 +3,7 @@ package com.winemall.order.live;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Id;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.starter.Worker;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -32,7 +32,7 @@ final class OrderReader extends Worker {
     /// A page is sent at most so many orders when it connects.
     static final int SNAPSHOT_MAX = 50;
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final Counter reads;
     private final Clock clock;
     private final Feeds feeds;
@@ -43,7 +43,7 @@ final class OrderReader extends Worker {
     /// Each id is in the queue at most once, however often a customer's pages connect.
     private final Set<Id<?>> queued = ConcurrentHashMap.newKeySet();
 
-    OrderReader(Orders orders, MeterRegistry meters, Clock clock, Feeds feeds) {
+    OrderReader(OrderRepository orders, MeterRegistry meters, Clock clock, Feeds feeds) {
         super("live-reader");
 
         this.orders = orders;
@@ -118,7 +118,7 @@ final class OrderReader extends Worker {
         }
     }
 
-    private static CustomerUpdate update(Orders.CurrentStatus order) {
+    private static CustomerUpdate update(OrderRepository.CurrentStatus order) {
         var reason = order.reason();
         return new CustomerUpdate(
                 order.customerId(),

@@ -21,11 +21,11 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class LostOrders {
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
     private final Clock clock;
 
-    LostOrders(Orders orders, OrderBatches batches, Clock clock) {
+    LostOrders(OrderRepository orders, OrderBatches batches, Clock clock) {
         this.orders = orders;
         this.batches = batches;
         this.clock = clock;

@@ -44,12 +44,12 @@ public class OrderBatches {
     private static final Logger log = LoggerFactory.getLogger(OrderBatches.class);
 
     private final ShippingStop shippingStop;
-    private final Orders orders;
-    private final OrderTable<PaymentExtension> extensions;
-    private final OrderTable<Adjustment> adjustments;
-    private final Refunds refunds;
-    private final OrderTable<OrderDispute> disputes;
-    private final OrderTable<Withdrawal> withdrawals;
+    private final OrderRepository orders;
+    private final OrderChildRepository<PaymentExtension> extensions;
+    private final OrderChildRepository<Adjustment> adjustments;
+    private final RefundRepository refunds;
+    private final OrderChildRepository<OrderDispute> disputes;
+    private final OrderChildRepository<Withdrawal> withdrawals;
     private final Outbox outbox;
     private final OrderChanges changes;
     private final Supplier<List<OrderBatchListener>> listeners;
@@ -61,12 +61,12 @@ public class OrderBatches {
 
     OrderBatches(
             ShippingStop shippingStop,
-            Orders orders,
-            OrderTable<PaymentExtension> extensions,
-            OrderTable<Adjustment> adjustments,
-            Refunds refunds,
-            OrderTable<OrderDispute> disputes,
-            OrderTable<Withdrawal> withdrawals,
+            OrderRepository orders,
+            OrderChildRepository<PaymentExtension> extensions,
+            OrderChildRepository<Adjustment> adjustments,
+            RefundRepository refunds,
+            OrderChildRepository<OrderDispute> disputes,
+            OrderChildRepository<Withdrawal> withdrawals,
             Outbox outbox,
             OrderChanges changes,
             ObjectProvider<OrderBatchListener> listeners,
@@ -140,7 +140,7 @@ public class OrderBatches {
 
     /// Handles the orders that are due. It skips orders that another transaction has locked.
     ///
-    /// @param resendsDueBy the cut-off time for resends; see [Orders#lockDue]
+    /// @param resendsDueBy the cut-off time for resends; see [OrderRepository#lockDue]
     /// @return the orders that were due
     public List<Order> handleDue(Instant resendsDueBy, int max) {
         var due = orders.lockDue(clock.instant(), resendsDueBy, max);

@@ -11,10 +11,10 @@ import org.springframework.stereotype.Component;
 class OrderHolidayTimer implements PollingJob {
 
     private final ShopCalendar calendar;
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
 
-    OrderHolidayTimer(ShopCalendar calendar, Orders orders, OrderBatches batches) {
+    OrderHolidayTimer(ShopCalendar calendar, OrderRepository orders, OrderBatches batches) {
         this.calendar = calendar;
         this.orders = orders;
         this.batches = batches;

@@ -6,8 +6,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Units;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.PlaceOrder.Outcome;
-import com.winemall.order.orders.UnpaidOrders.CustomerAndProduct;
-import com.winemall.order.orders.UnpaidOrders.Unpaid;
+import com.winemall.order.orders.UnpaidOrderRepository.CustomerAndProduct;
+import com.winemall.order.orders.UnpaidOrderRepository.Unpaid;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -41,16 +41,16 @@ public class OrderLimits {
     private static final Set<OrderOrigin> GRANTED =
             Set.of(OrderOrigin.STAFF, OrderOrigin.ALLOCATION_REQUEST, OrderOrigin.BALLOT);
 
-    private final UnpaidOrders unpaidOrders;
-    private final RaisedLimits raised;
-    private final PackSizes packSizes;
+    private final UnpaidOrderRepository unpaidOrders;
+    private final RaisedLimitRepository raised;
+    private final PackSizeRepository packSizes;
     private final CurrentSettings settings;
     private final Clock clock;
 
     OrderLimits(
-            UnpaidOrders unpaidOrders,
-            RaisedLimits raised,
-            PackSizes packSizes,
+            UnpaidOrderRepository unpaidOrders,
+            RaisedLimitRepository raised,
+            PackSizeRepository packSizes,
             CurrentSettings settings,
             Clock clock) {
         this.unpaidOrders = unpaidOrders;

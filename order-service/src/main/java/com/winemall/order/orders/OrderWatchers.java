@@ -18,10 +18,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class OrderWatchers implements OrderChangeListener {
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final Map<OrderId, Set<Watch>> watched = new ConcurrentHashMap<>();
 
-    OrderWatchers(Orders orders) {
+    OrderWatchers(OrderRepository orders) {
         this.orders = orders;
     }
 

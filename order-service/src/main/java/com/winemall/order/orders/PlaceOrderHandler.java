@@ -11,7 +11,7 @@ import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.database.commit.Linger;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
 import com.winemall.starter.web.idempotency.StoredAnswer;
-import com.winemall.starter.web.idempotency.StoredAnswers;
+import com.winemall.starter.web.idempotency.IdempotencyKeyRepository;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,7 +43,7 @@ public class PlaceOrderHandler implements CommitOwner {
     private static final int QUEUE_MAX = 5_000;
 
     private final OrderBatches batches;
-    private final StoredAnswers answers;
+    private final IdempotencyKeyRepository answers;
 
     private final OrderLimits limits;
     private final GroupCommit<PlaceOrder, Outcome> commits;
@@ -52,7 +52,7 @@ public class PlaceOrderHandler implements CommitOwner {
 
     PlaceOrderHandler(
             OrderBatches batches,
-            StoredAnswers answers,
+            IdempotencyKeyRepository answers,
             OrderLimits limits,
             TransactionOperations transaction,
             Holidays holidays) {

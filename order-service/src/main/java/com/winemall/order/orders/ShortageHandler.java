@@ -13,10 +13,10 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class ShortageHandler {
 
-    private final ShortOrders shortOrders;
+    private final ShortOrderRepository shortOrders;
     private final OrderBatches batches;
 
-    ShortageHandler(ShortOrders shortOrders, OrderBatches batches) {
+    ShortageHandler(ShortOrderRepository shortOrders, OrderBatches batches) {
         this.shortOrders = shortOrders;
         this.batches = batches;
     }

@@ -2,7 +2,7 @@ package com.winemall.order.payments;
 
 import com.winemall.order.orders.DueConditions;
 import com.winemall.order.orders.OrderBatchListener;
-import com.winemall.order.orders.Payments;
+import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentSteps;
 import com.winemall.order.orders.core.provider.PaymentMode;
@@ -22,12 +22,12 @@ class PaymentJob extends LeasedJob<Payment> implements OrderBatchListener {
 
     private static final int CALLS_MAX = 64;
 
-    private final Payments payments;
+    private final PaymentRepository payments;
     private final Supplier<PaymentSteps> steps;
     private final PaymentAnswerHandler answerHandler;
 
     PaymentJob(
-            Payments payments,
+            PaymentRepository payments,
             PaymentProvider provider,
             PaymentAnswerHandler answerHandler,
             Supplier<PaymentMode> mode,

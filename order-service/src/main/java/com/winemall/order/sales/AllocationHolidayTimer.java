@@ -12,10 +12,10 @@ import org.springframework.stereotype.Component;
 class AllocationHolidayTimer implements PollingJob {
 
     private final ShopCalendar calendar;
-    private final Sales sales;
+    private final SaleRepository sales;
     private final SaleChanges changes;
 
-    AllocationHolidayTimer(ShopCalendar calendar, Sales sales, SaleChanges changes) {
+    AllocationHolidayTimer(ShopCalendar calendar, SaleRepository sales, SaleChanges changes) {
         this.calendar = calendar;
         this.sales = sales;
         this.changes = changes;

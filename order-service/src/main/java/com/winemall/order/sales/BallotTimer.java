@@ -29,7 +29,7 @@ class BallotTimer implements PollingJob {
     private static final LockedBallot.PageSizes SIZES =
             new LockedBallot.PageSizes(100_000, 1_000, 100, 500);
 
-    private final Ballots ballots;
+    private final BallotRepository ballots;
     private final SaleChanges changes;
     private final Beacon beacon;
     private final BallotReceipts receipts;
@@ -38,7 +38,7 @@ class BallotTimer implements PollingJob {
     private final AtomicLong secondsWaited = new AtomicLong();
 
     BallotTimer(
-            Ballots ballots,
+            BallotRepository ballots,
             SaleChanges changes,
             Beacon beacon,
             BallotReceipts receipts,

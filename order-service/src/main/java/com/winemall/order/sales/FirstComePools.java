@@ -3,7 +3,7 @@ package com.winemall.order.sales;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.sales.core.sale.ReleasePools;
 import com.winemall.order.sales.core.sale.Sale;
@@ -20,9 +20,9 @@ class FirstComePools implements ReleasePools {
     private static final int ARRIVALS_PER_SECOND = 2_000;
 
     private final Pools pools;
-    private final Lotteries lotteries;
+    private final LotteryRepository lotteries;
 
-    FirstComePools(Pools pools, Lotteries lotteries) {
+    FirstComePools(Pools pools, LotteryRepository lotteries) {
         this.pools = pools;
         this.lotteries = lotteries;
     }

@@ -30,14 +30,14 @@ public class GrantRequestHandler {
     private static final Logger log = LoggerFactory.getLogger(GrantRequestHandler.class);
 
     private final SaleChanges changes;
-    private final AllocationRequests requests;
+    private final AllocationRequestRepository requests;
 
     private final PlaceOrderHandler placing;
     private final Clock clock;
 
     GrantRequestHandler(
             SaleChanges changes,
-            AllocationRequests requests,
+            AllocationRequestRepository requests,
             PlaceOrderHandler placing,
             Clock clock) {
         this.changes = changes;

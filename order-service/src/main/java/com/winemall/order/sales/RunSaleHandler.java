@@ -41,13 +41,13 @@ public class RunSaleHandler {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final SaleChanges changes;
-    private final Sales sales;
+    private final SaleRepository sales;
     private final Pools pools;
     private final AnswerTimeouts timeouts;
     private final Clock clock;
 
     RunSaleHandler(
-            SaleChanges changes, Sales sales, Pools pools, AnswerTimeouts timeouts, Clock clock) {
+            SaleChanges changes, SaleRepository sales, Pools pools, AnswerTimeouts timeouts, Clock clock) {
         this.changes = changes;
         this.sales = sales;
         this.pools = pools;

@@ -25,12 +25,12 @@ public class SaleCache implements ChannelListener, SalePaymentMethods {
     private static final int SALES_MAX = 10_000;
     private static final Duration REMEMBERED = Duration.ofSeconds(2);
 
-    private final Sales sales;
+    private final SaleRepository sales;
     private final PostgresNotifications notifications;
     private final Cache<SaleId, Optional<Offer>> known =
             Caffeine.newBuilder().maximumSize(SALES_MAX).expireAfterWrite(REMEMBERED).build();
 
-    SaleCache(Sales sales, PostgresNotifications notifications) {
+    SaleCache(SaleRepository sales, PostgresNotifications notifications) {
         this.sales = sales;
         this.notifications = notifications;
     }

@@ -8,7 +8,7 @@ import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.PackSizes;
+import com.winemall.order.orders.PackSizeRepository;
 import com.winemall.order.orders.PlaceOrderHandler;
 import com.winemall.order.orders.ShopCalendar;
 import com.winemall.order.orders.core.order.OrderTimes;
@@ -50,12 +50,12 @@ public class SaleChanges {
 
     private static final Logger log = LoggerFactory.getLogger(SaleChanges.class);
 
-    private final Sales sales;
+    private final SaleRepository sales;
     private final SaleCache cache;
     private final ReleasePools pools;
     private final OrderBatches orders;
     private final PlaceOrderHandler placing;
-    private final PackSizes packSizes;
+    private final PackSizeRepository packSizes;
     private final Outbox outbox;
     private final ShopCalendar calendar;
     private final CurrentSettings settings;
@@ -63,12 +63,12 @@ public class SaleChanges {
     private final Clock clock;
 
     SaleChanges(
-            Sales sales,
+            SaleRepository sales,
             SaleCache cache,
             ReleasePools pools,
             OrderBatches orders,
             PlaceOrderHandler placing,
-            PackSizes packSizes,
+            PackSizeRepository packSizes,
             Outbox outbox,
             ShopCalendar calendar,
             CurrentSettings settings,

@@ -1,13 +1,13 @@
 package com.winemall.order.settings;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.Payments;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.settings.SettingsHistory.SettingsChange;
+import com.winemall.order.settings.SettingsHistoryRepository.SettingsChange;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.TrialMode;
 import com.winemall.starter.web.ProblemException;
@@ -25,16 +25,16 @@ import org.springframework.stereotype.Component;
 class OpeningChecklist {
 
     private final PaymentProvider provider;
-    private final SettingsHistory history;
-    private final Orders orders;
-    private final Payments payments;
+    private final SettingsHistoryRepository history;
+    private final OrderRepository orders;
+    private final PaymentRepository payments;
     private final TrialMode trial;
 
     OpeningChecklist(
             PaymentProvider provider,
-            SettingsHistory history,
-            Orders orders,
-            Payments payments,
+            SettingsHistoryRepository history,
+            OrderRepository orders,
+            PaymentRepository payments,
             TrialMode trial) {
         this.provider = provider;
         this.history = history;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public record PictureField(String path, @Nullable String name) {
 
     /// @throws ProblemException if no picture has this name
-    public void requireUploaded(ShopPictures pictures) {
+    public void requireUploaded(ShopPictureRepository pictures) {
         if (name != null && !pictures.existsByName(name)) {
             throw ProblemException.invalid(path, "must be a name from POST /api/settings/pictures");
         }

@@ -5,7 +5,7 @@ import com.winemall.contracts.order.SettingsChanged.NewBankAccount;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.Section;
@@ -43,11 +43,11 @@ class SaveSettingsHandler {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String NOTHING_SAVED = "{\"version\":0}";
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
     private final DataLosses dataLosses;
     private final SettingsReadModel readModel;
-    private final SettingsHistory history;
+    private final SettingsHistoryRepository history;
     private final SettingsRules rules;
     private final Outbox outbox;
     private final TransactionOperations transaction;
@@ -55,11 +55,11 @@ class SaveSettingsHandler {
     private volatile @Nullable Instant handledDataLoss;
 
     SaveSettingsHandler(
-            Orders orders,
+            OrderRepository orders,
             OrderBatches batches,
             DataLosses dataLosses,
             SettingsReadModel readModel,
-            SettingsHistory history,
+            SettingsHistoryRepository history,
             SettingsRules rules,
             Outbox outbox,
             TransactionOperations transaction,

@@ -16,7 +16,7 @@ import com.winemall.order.settings.SettingsForms.RegionForm;
 import com.winemall.order.settings.SettingsForms.TimesToPayForm;
 import com.winemall.order.settings.SettingsForms.VatForm;
 import com.winemall.order.settings.SettingsForms.WaysToPayForm;
-import com.winemall.order.settings.SettingsHistory.SettingsChange;
+import com.winemall.order.settings.SettingsHistoryRepository.SettingsChange;
 import com.winemall.settings.CountryRules;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
@@ -59,7 +59,7 @@ class SettingsController {
     private final DataLosses dataLosses;
     private final SettingsReadModel readModel;
     private final SaveSettingsHandler saving;
-    private final SettingsHistory history;
+    private final SettingsHistoryRepository history;
     private final SettingsRules rules;
     private final JsonMapper json;
     private final Clock clock;
@@ -68,7 +68,7 @@ class SettingsController {
             DataLosses dataLosses,
             SettingsReadModel readModel,
             SaveSettingsHandler saving,
-            SettingsHistory history,
+            SettingsHistoryRepository history,
             SettingsRules rules,
             JsonMapper json,
             Clock clock) {

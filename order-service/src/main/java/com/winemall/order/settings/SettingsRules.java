@@ -1,6 +1,6 @@
 package com.winemall.order.settings;
 
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.provider.PaymentProvider;
@@ -25,16 +25,16 @@ import org.springframework.stereotype.Component;
 @Component
 class SettingsRules {
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OpeningChecklist checklist;
-    private final ShopPictures pictures;
+    private final ShopPictureRepository pictures;
     private final PaymentProvider provider;
     private final PaymentSettings payments;
 
     SettingsRules(
-            Orders orders,
+            OrderRepository orders,
             OpeningChecklist checklist,
-            ShopPictures pictures,
+            ShopPictureRepository pictures,
             PaymentProvider provider,
             PaymentSettings payments) {
         this.orders = orders;

@@ -16,9 +16,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ShopPictureController {
 
-    private final ShopPictures pictures;
+    private final ShopPictureRepository pictures;
 
-    ShopPictureController(ShopPictures pictures) {
+    ShopPictureController(ShopPictureRepository pictures) {
         this.pictures = pictures;
     }
 

@@ -24,8 +24,8 @@ public class Holidays implements ChannelListener {
     /// No deadline runs for longer than this.
     private static final Duration REMEMBERED = Duration.ofDays(366);
 
-    private final HolidayPlans plans;
-    private final PastHolidays past;
+    private final HolidayPlanRepository plans;
+    private final PastHolidayRepository past;
     private final PostgresNotifications notifications;
     private final TransactionOperations transaction;
     private final Clock clock;
@@ -35,8 +35,8 @@ public class Holidays implements ChannelListener {
     private volatile boolean isRead;
 
     Holidays(
-            HolidayPlans plans,
-            PastHolidays past,
+            HolidayPlanRepository plans,
+            PastHolidayRepository past,
             PostgresNotifications notifications,
             TransactionOperations transaction,
             Clock clock) {

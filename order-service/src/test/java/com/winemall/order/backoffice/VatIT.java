@@ -11,7 +11,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.backoffice.statement.Booking;
-import com.winemall.order.backoffice.statement.MoneyMovements;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.spreadsheets.XlsxWriter;
@@ -52,14 +52,14 @@ class VatIT {
                     .formatted(OWN_RATE, EXPORT);
 
     private final SettingsReadModel settings;
-    private final MoneyMovements movements;
+    private final MoneyMovementRepository movements;
     private final OrderBatches batches;
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
 
     VatIT(
             SettingsReadModel settings,
-            MoneyMovements movements,
+            MoneyMovementRepository movements,
             OrderBatches batches,
             JdbcClient jdbc,
             @LocalServerPort int port) {

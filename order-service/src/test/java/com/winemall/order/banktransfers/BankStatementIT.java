@@ -337,7 +337,7 @@ class BankStatementIT {
 
     @Test
     void names_are_erased_with_their_account_and_rows_once_no_file_can_bring_them_back(
-            @Autowired Housekeeping housekeeping, @Autowired BankTransfers transfers) {
+            @Autowired Housekeeping housekeeping, @Autowired BankTransferRepository transfers) {
         var order = awaiting(shop.customer);
         var file = statement().credit(paying(order)).credit(withText("Lee", 5)).inVersion("02");
         upload(clerk, file);

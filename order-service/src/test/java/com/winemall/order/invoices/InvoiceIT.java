@@ -16,7 +16,7 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.TrialSwitch;
-import com.winemall.order.orders.changes.ChangeNumbers;
+import com.winemall.order.orders.changes.ChangeNumberRepository;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.RememberingProvider;
@@ -62,16 +62,16 @@ class InvoiceIT {
     private final JdbcClient jdbc;
     private final SettingsReadModel settings;
     private final KnownMembers members;
-    private final ChangeNumbers changes;
-    private final InvoiceTasks tasks;
+    private final ChangeNumberRepository changes;
+    private final InvoiceTaskRepository tasks;
     @AutoClose private final Shop shop;
 
     InvoiceIT(
             JdbcClient jdbc,
             SettingsReadModel settings,
             KnownMembers members,
-            ChangeNumbers changes,
-            InvoiceTasks tasks,
+            ChangeNumberRepository changes,
+            InvoiceTaskRepository tasks,
             @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.settings = settings;
@@ -229,7 +229,7 @@ class InvoiceIT {
                     .update();
 
             await().atMost(FIRST_RENDERING)
-                    .until(() -> issuer.handle(new InvoiceTasks.Task(order, 0, 0)));
+                    .until(() -> issuer.handle(new InvoiceTaskRepository.Task(order, 0, 0)));
 
             var documents = shop.get(order, "/invoices");
             assertThat(documents.values("buyer")).containsExactly("Bistro");
@@ -281,7 +281,7 @@ class InvoiceIT {
                     () -> {
                         for (var order : orders) {
                             await().atMost(FIRST_RENDERING)
-                                    .until(() -> issuer.handle(new InvoiceTasks.Task(order, 0, 0)));
+                                    .until(() -> issuer.handle(new InvoiceTaskRepository.Task(order, 0, 0)));
                         }
                     };
             Stream.generate(() -> CompletableFuture.runAsync(issueAll, Thread::startVirtualThread))
@@ -311,7 +311,7 @@ class InvoiceIT {
             jdbc.sql("with lost as (delete from database_rewind) delete from database_mark")
                     .update();
             putAddress(shop.admin, order, "Bistro " + loss).expect(200);
-            assertThat(issuer.handle(new InvoiceTasks.Task(order, 0, 0))).isFalse();
+            assertThat(issuer.handle(new InvoiceTaskRepository.Task(order, 0, 0))).isFalse();
 
             awaitAsTimePasses().until(() -> !stop.readyForAudit().isEmpty());
             assertThat(shop.get(order, "/invoices").at("invoices")).hasSize(2 * loss - 1);
@@ -505,7 +505,7 @@ class InvoiceIT {
 
     private String number(int inSeries) {
         int year = TestClock.now().atZone(settings.get().zone()).getYear();
-        return Invoices.number(prefix + year, inSeries);
+        return InvoiceRepository.number(prefix + year, inSeries);
     }
 
     private Answer awaitDocuments(OrderId order, int count) {

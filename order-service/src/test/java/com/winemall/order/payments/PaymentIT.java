@@ -26,7 +26,7 @@ import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.ShortenedTimeouts;
 import com.winemall.order.orders.OrderWatchers;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
@@ -166,7 +166,7 @@ class PaymentIT {
 
     @Test
     void a_late_outcome_from_before_the_payment_does_not_end_the_wait(
-            @Autowired Orders orders, @Autowired OrderWatchers watchers) {
+            @Autowired OrderRepository orders, @Autowired OrderWatchers watchers) {
         var order = shop.accepted();
         var before = orders.find(order).orElseThrow();
         var answer = shop.startPaying(order, customer);

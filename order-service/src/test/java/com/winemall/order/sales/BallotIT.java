@@ -48,12 +48,12 @@ class BallotIT {
 
     private final JdbcClient jdbc;
     private final HeldBeacon beacon;
-    private final Ballots ballots;
+    private final BallotRepository ballots;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
     @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
 
-    BallotIT(@LocalServerPort int port, JdbcClient jdbc, HeldBeacon beacon, Ballots ballots) {
+    BallotIT(@LocalServerPort int port, JdbcClient jdbc, HeldBeacon beacon, BallotRepository ballots) {
         this.jdbc = jdbc;
         this.beacon = beacon;
         this.ballots = ballots;

@@ -15,7 +15,7 @@ import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.backoffice.statement.Booking;
-import com.winemall.order.backoffice.statement.MoneyMovements;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.settings.SettingsReadModel;
@@ -163,7 +163,7 @@ class PaymentMethodsIT {
 
     @Test
     void a_withdrawn_payment_keeps_its_bookings_with_their_countries(
-            @Autowired MoneyMovements movements) {
+            @Autowired MoneyMovementRepository movements) {
         var order = awaitingTransfer();
         var slip = pay(order, Shop.TOTAL);
         var toVienna =

@@ -45,7 +45,7 @@ import com.winemall.order.ShortenedTimeouts;
 import com.winemall.order.live.GatewayFeed;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.sales.core.sale.SaleTimes;
-import com.winemall.order.sales.entry.EntryHistory;
+import com.winemall.order.sales.entry.EntryHistoryRepository;
 import com.winemall.order.sales.web.EntryWarmUp;
 import com.winemall.starter.jobs.Housekeeping;
 import com.winemall.test.LockWaits;
@@ -724,7 +724,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_warm_up_places_orders_and_leaves_nothing_of_them(
-            @Autowired EntryWarmUp warmUp, @Autowired Sales sales) {
+            @Autowired EntryWarmUp warmUp, @Autowired SaleRepository sales) {
         var event = merchant.created(plan().quantity(1).startsAt(TestClock.now().plusSeconds(600)));
         var nextNumber = jdbc.sql("select nextval('customer_order_number')").query(Long.class);
         long before = nextNumber.single();
@@ -1385,7 +1385,7 @@ class ReleaseSaleIT {
 
     @Test
     void operators_see_who_holds_what_and_what_all_others_were_told(
-            @Autowired EntryHistory history) {
+            @Autowired EntryHistoryRepository history) {
         var event = merchant.opened(plan().quantity(1));
         var holder = newGuest();
         var late = newGuest();

@@ -13,7 +13,7 @@ import com.winemall.product.TitleColumns;
 import com.winemall.product.stock.ProductEvents;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockWatcher;
-import com.winemall.product.stock.Stocks;
+import com.winemall.product.stock.StockRepository;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.outbox.Outbox;
@@ -39,14 +39,14 @@ class Advertisements implements StockWatcher, PollingJob {
     private static final Logger log = LoggerFactory.getLogger(Advertisements.class);
 
     private final JdbcClient jdbc;
-    private final Stocks stocks;
+    private final StockRepository stocks;
     private final Outbox outbox;
     private final AdvertisementSettings settings;
     private final Clock clock;
 
     Advertisements(
             JdbcClient jdbc,
-            Stocks stocks,
+            StockRepository stocks,
             Outbox outbox,
             AdvertisementSettings settings,
             Clock clock) {

@@ -4,7 +4,7 @@ import com.winemall.audit.AuditChanges;
 import com.winemall.audit.AuditFacts;
 import com.winemall.audit.Resync;
 import com.winemall.contracts.OrderId;
-import com.winemall.product.stock.OpenOrders;
+import com.winemall.product.stock.OpenOrderRepository;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -127,12 +127,12 @@ class StockFacts {
     }
 
     @Bean
-    Resync correctShipment(OpenOrders orders) {
+    Resync correctShipment(OpenOrderRepository orders) {
         return new Resync(
                 "shipment",
                 gap ->
                         orders.replace(
-                                new OpenOrders.Progress(
+                                new OpenOrderRepository.Progress(
                                         new OrderId(gap.id()),
                                         gap.sourceVersion(),
                                         gap.missing().contains("SENT"),

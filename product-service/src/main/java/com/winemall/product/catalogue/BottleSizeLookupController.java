@@ -10,9 +10,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class BottleSizeLookupController implements BottleSizeLookupApi {
 
-    private final ProductRows products;
+    private final ProductRowRepository products;
 
-    BottleSizeLookupController(ProductRows products) {
+    BottleSizeLookupController(ProductRowRepository products) {
         this.products = products;
     }
 

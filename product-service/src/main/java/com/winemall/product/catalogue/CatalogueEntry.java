@@ -17,7 +17,7 @@ import org.hibernate.type.SqlTypes;
 /// the module `search`, so a change of this entity never writes them.
 @Entity
 @Table(name = "product")
-@SuppressWarnings("UnusedVariable") // ProductRows reads the columns with SQL.
+@SuppressWarnings("UnusedVariable") // ProductRowRepository reads the columns with SQL.
 public final class CatalogueEntry extends EntityWithAssignedId<UUID> {
 
     @Id private UUID id;

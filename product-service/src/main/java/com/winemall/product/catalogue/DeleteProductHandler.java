@@ -33,10 +33,10 @@ public class DeleteProductHandler {
                     "stock_movement",
                     "stock");
 
-    private final ProductUsage usage;
+    private final ProductUsageRepository usage;
     private final JdbcClient jdbc;
 
-    DeleteProductHandler(ProductUsage usage, JdbcClient jdbc) {
+    DeleteProductHandler(ProductUsageRepository usage, JdbcClient jdbc) {
         this.usage = usage;
         this.jdbc = jdbc;
     }

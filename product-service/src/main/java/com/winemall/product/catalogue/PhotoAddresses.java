@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public final class PhotoAddresses {
 
     /// One address more than a wine has room for is kept, so that staff are told of the surplus.
-    public static final int PER_WINE_MAX = Photos.MAX + 1;
+    public static final int PER_WINE_MAX = PhotoRepository.MAX + 1;
 
     private static final int LENGTH_MAX = 2_000;
 

@@ -41,10 +41,10 @@ class PhotoController {
     private static final CacheControl FOREVER =
             CacheControl.maxAge(Duration.ofDays(365)).cachePrivate().immutable();
 
-    private final Photos photos;
+    private final PhotoRepository photos;
     private final TransactionOperations transaction;
 
-    PhotoController(Photos photos, TransactionOperations transaction) {
+    PhotoController(PhotoRepository photos, TransactionOperations transaction) {
         this.photos = photos;
         this.transaction = transaction;
     }
@@ -114,10 +114,10 @@ class PhotoController {
                     if (all.stream().noneMatch(photo::isSameAs)) {
                         all.add(photo);
                     }
-                    if (all.size() > Photos.MAX) {
+                    if (all.size() > PhotoRepository.MAX) {
                         throw new ProblemException(
                                 ProductProblem.TOO_MANY_PHOTOS,
-                                "A wine can have " + Photos.MAX + " photos. Remove one first");
+                                "A wine can have " + PhotoRepository.MAX + " photos. Remove one first");
                     }
                     return all;
                 });

@@ -2,7 +2,7 @@ package com.winemall.product.catalogue;
 
 import com.winemall.product.catalogue.PhotoClient.Downloaded;
 import com.winemall.product.catalogue.PhotoClient.Failed;
-import com.winemall.product.catalogue.PhotoDownloads.Leased;
+import com.winemall.product.catalogue.PhotoDownloadRepository.Leased;
 import com.winemall.starter.jobs.LeasedJob;
 import com.winemall.starter.web.pictures.Photo;
 import java.time.Clock;
@@ -30,16 +30,16 @@ class PhotoDownloadJob extends LeasedJob<Leased> {
             List.of(Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofMinutes(30));
     private static final int ATTEMPTS_MAX = RETRY_DELAYS.size() + 1;
 
-    private final PhotoDownloads downloads;
+    private final PhotoDownloadRepository downloads;
     private final PhotoClient client;
-    private final Photos photos;
+    private final PhotoRepository photos;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     PhotoDownloadJob(
-            PhotoDownloads downloads,
+            PhotoDownloadRepository downloads,
             PhotoClient client,
-            Photos photos,
+            PhotoRepository photos,
             TransactionOperations transaction,
             Clock clock) {
         super("photo-downloads", PhotoClient.CALLS_MAX, LEASE, clock);
@@ -94,7 +94,7 @@ class PhotoDownloadJob extends LeasedJob<Leased> {
             downloads.skip(download);
         } else if (stored.get().values().stream().anyMatch(photo::isSameAs)) {
             downloads.complete(download, null);
-        } else if (stored.get().size() >= Photos.MAX) {
+        } else if (stored.get().size() >= PhotoRepository.MAX) {
             fail(download, new Failed(PhotoFailure.TOO_MANY_PHOTOS));
         } else {
             photos.store(

@@ -6,7 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
-import com.winemall.product.stock.OpenOrders;
+import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.ReviewStockHandler;
 import com.winemall.settings.Gtin;
 import com.winemall.settings.SharedRead;
@@ -57,14 +57,14 @@ class ProductController {
     /// Orders of the wines wait while they are changed together, so their number is limited.
     private static final int CHANGED_TOGETHER_MAX = 200;
 
-    private final ProductUsage usage;
-    private final ProductRows rows;
-    private final FormerPrices formerPrices;
+    private final ProductUsageRepository usage;
+    private final ProductRowRepository rows;
+    private final FormerPriceRepository formerPrices;
     private final ProductWriter products;
-    private final ProductQueries queries;
+    private final ProductQueryRepository queries;
     private final ReviewStockHandler reviewing;
     private final DeleteProductHandler deleting;
-    private final OpenOrders openOrders;
+    private final OpenOrderRepository openOrders;
     private final Idempotency idempotency;
     private final TransactionOperations transaction;
     private final IdGenerator ids;
@@ -73,14 +73,14 @@ class ProductController {
     private final ProductFields changedFields;
 
     ProductController(
-            ProductUsage usage,
-            ProductRows rows,
-            FormerPrices formerPrices,
+            ProductUsageRepository usage,
+            ProductRowRepository rows,
+            FormerPriceRepository formerPrices,
             ProductWriter products,
-            ProductQueries queries,
+            ProductQueryRepository queries,
             ReviewStockHandler reviewing,
             DeleteProductHandler deleting,
-            OpenOrders openOrders,
+            OpenOrderRepository openOrders,
             Idempotency idempotency,
             TransactionOperations transaction,
             IdGenerator ids,
@@ -158,7 +158,7 @@ class ProductController {
                     """)
     @RolesAllowed("CELLAR")
     @GetMapping("/stock/unclaimed")
-    List<ProductQueries.UnclaimedUnits> unclaimed(@Valid CountedWines wines) {
+    List<ProductQueryRepository.UnclaimedUnits> unclaimed(@Valid CountedWines wines) {
         return queries.unclaimed(wines.ids(), clock.instant());
     }
 

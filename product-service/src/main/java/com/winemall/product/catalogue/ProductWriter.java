@@ -20,20 +20,20 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class ProductWriter {
 
-    private final CatalogueEntries entries;
+    private final CatalogueEntryRepository entries;
     private final EntityManager entityManager;
-    private final Products repository;
+    private final ProductRepository repository;
     private final ApplicationEventPublisher events;
-    private final FormerPrices formerPrices;
-    private final ProductUsage usage;
+    private final FormerPriceRepository formerPrices;
+    private final ProductUsageRepository usage;
 
     ProductWriter(
-            CatalogueEntries entries,
+            CatalogueEntryRepository entries,
             EntityManager entityManager,
-            Products repository,
+            ProductRepository repository,
             ApplicationEventPublisher events,
-            FormerPrices formerPrices,
-            ProductUsage usage) {
+            FormerPriceRepository formerPrices,
+            ProductUsageRepository usage) {
         this.entries = entries;
         this.entityManager = entityManager;
         this.repository = repository;
@@ -60,7 +60,7 @@ public class ProductWriter {
         repository.addInitialStock(products, now);
     }
 
-    /// Gives new values to products that [ProductRows#lock] has read. Their stock is not affected.
+    /// Gives new values to products that [ProductRowRepository#lock] has read. Their stock is not affected.
     ///
     /// @throws ProblemException if another product has that `sku`, or if the change would make
     ///   another wine of one that is offered or ordered

@@ -10,9 +10,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class SkuLookupController implements SkuApi {
 
-    private final ProductRows products;
+    private final ProductRowRepository products;
 
-    SkuLookupController(ProductRows products) {
+    SkuLookupController(ProductRowRepository products) {
         this.products = products;
     }
 

@@ -14,10 +14,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class StockLookupController implements StockLookupApi {
 
-    private final ProductQueries queries;
+    private final ProductQueryRepository queries;
     private final Clock clock;
 
-    StockLookupController(ProductQueries queries, Clock clock) {
+    StockLookupController(ProductQueryRepository queries, Clock clock) {
         this.queries = queries;
         this.clock = clock;
     }

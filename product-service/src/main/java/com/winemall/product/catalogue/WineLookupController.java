@@ -15,10 +15,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class WineLookupController implements WineLookupApi {
 
-    private final ProductQueries queries;
+    private final ProductQueryRepository queries;
     private final Clock clock;
 
-    WineLookupController(ProductQueries queries, Clock clock) {
+    WineLookupController(ProductQueryRepository queries, Clock clock) {
         this.queries = queries;
         this.clock = clock;
     }

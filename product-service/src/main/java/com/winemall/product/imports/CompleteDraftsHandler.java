@@ -1,7 +1,7 @@
 package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.PhotoDownloads;
+import com.winemall.product.catalogue.PhotoDownloadRepository;
 import com.winemall.product.imports.plan.ImportRules;
 import com.winemall.product.imports.plan.ImportStep;
 import com.winemall.product.imports.plan.IncompleteWine;
@@ -23,20 +23,20 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class CompleteDraftsHandler {
 
-    private final IncompleteWines drafts;
+    private final IncompleteWineRepository drafts;
     private final ImportJobs jobs;
     private final ImportRules rules;
     private final ImportWriter writer;
     private final ProductSheet sheet;
-    private final PhotoDownloads photos;
+    private final PhotoDownloadRepository photos;
 
     CompleteDraftsHandler(
-            IncompleteWines drafts,
+            IncompleteWineRepository drafts,
             ImportJobs jobs,
             ImportRules rules,
             ImportWriter writer,
             ProductSheet sheet,
-            PhotoDownloads photos) {
+            PhotoDownloadRepository photos) {
         this.drafts = drafts;
         this.jobs = jobs;
         this.rules = rules;

@@ -46,7 +46,7 @@ class ImportController {
 
     private static final String FILE = MediaType.APPLICATION_OCTET_STREAM_VALUE;
 
-    private final ImportedWines imported;
+    private final ImportedWineRepository imported;
     private final WineLists lists;
     private final ColumnChoices choices;
     private final ImportProducts importing;
@@ -54,7 +54,7 @@ class ImportController {
     private final Idempotency idempotency;
 
     ImportController(
-            ImportedWines imported,
+            ImportedWineRepository imported,
             WineLists lists,
             ColumnChoices choices,
             ImportProducts importing,

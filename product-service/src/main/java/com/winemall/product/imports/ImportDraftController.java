@@ -38,10 +38,10 @@ class ImportDraftController {
 
     private static final int LISTED_MAX = 10_000;
 
-    private final IncompleteWines drafts;
+    private final IncompleteWineRepository drafts;
     private final CompleteDraftsHandler completing;
 
-    ImportDraftController(IncompleteWines drafts, CompleteDraftsHandler completing) {
+    ImportDraftController(IncompleteWineRepository drafts, CompleteDraftsHandler completing) {
         this.drafts = drafts;
         this.completing = completing;
     }

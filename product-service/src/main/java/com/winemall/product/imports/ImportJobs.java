@@ -3,7 +3,7 @@ package com.winemall.product.imports;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.PhotoDownloads;
+import com.winemall.product.catalogue.PhotoDownloadRepository;
 import com.winemall.product.catalogue.WineStatus;
 import com.winemall.product.imports.ImportJob.Status;
 import com.winemall.product.imports.plan.ImportStep;
@@ -58,10 +58,10 @@ class ImportJobs implements PollingJob {
     /// timer could lock the row again before the cancellation does.
     private static final String BATCH_LOCK = "hashtext('batch of an import')";
 
-    private final ImportedWines imported;
-    private final IncompleteWines incomplete;
+    private final ImportedWineRepository imported;
+    private final IncompleteWineRepository incomplete;
     private final ImportReversal reversal;
-    private final PhotoDownloads photos;
+    private final PhotoDownloadRepository photos;
     private final JdbcClient jdbc;
     private final ImportWriter writer;
     private final JsonMapper json;
@@ -69,10 +69,10 @@ class ImportJobs implements PollingJob {
     private final Clock clock;
 
     ImportJobs(
-            ImportedWines imported,
-            IncompleteWines incomplete,
+            ImportedWineRepository imported,
+            IncompleteWineRepository incomplete,
             ImportReversal reversal,
-            PhotoDownloads photos,
+            PhotoDownloadRepository photos,
             JdbcClient jdbc,
             ImportWriter writer,
             JsonMapper json,

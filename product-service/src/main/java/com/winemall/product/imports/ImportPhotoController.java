@@ -1,7 +1,7 @@
 package com.winemall.product.imports;
 
 import com.winemall.product.catalogue.ImportedPhotos;
-import com.winemall.product.catalogue.PhotoDownloads;
+import com.winemall.product.catalogue.PhotoDownloadRepository;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
@@ -15,9 +15,9 @@ import org.springframework.web.bind.annotation.RestController;
 class ImportPhotoController {
 
     private final ImportJobs jobs;
-    private final PhotoDownloads downloads;
+    private final PhotoDownloadRepository downloads;
 
-    ImportPhotoController(ImportJobs jobs, PhotoDownloads downloads) {
+    ImportPhotoController(ImportJobs jobs, PhotoDownloadRepository downloads) {
         this.jobs = jobs;
         this.downloads = downloads;
     }

@@ -3,7 +3,7 @@ package com.winemall.product.imports;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.DeleteProductHandler;
 import com.winemall.product.catalogue.NewProduct;
-import com.winemall.product.catalogue.ProductRows;
+import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.product.imports.KeptWine.Reason;
 import com.winemall.product.imports.plan.ImportStep;
 import com.winemall.product.imports.sheet.ImportRemark;
@@ -20,14 +20,14 @@ import org.springframework.stereotype.Component;
 @Component
 class ImportReversal {
 
-    private final ImportedWines imported;
-    private final ProductRows rows;
+    private final ImportedWineRepository imported;
+    private final ProductRowRepository rows;
     private final ImportWriter writer;
     private final DeleteProductHandler deleting;
 
     ImportReversal(
-            ImportedWines imported,
-            ProductRows rows,
+            ImportedWineRepository imported,
+            ProductRowRepository rows,
             ImportWriter writer,
             DeleteProductHandler deleting) {
         this.imported = imported;

@@ -2,7 +2,7 @@ package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.NewProduct;
-import com.winemall.product.catalogue.ProductRows;
+import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.product.catalogue.ProductWriter;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
 import com.winemall.product.imports.plan.ImportRules;
@@ -51,14 +51,14 @@ class ImportWriter {
     /// take much longer than the wines.
     private static final int SMALL_IMPORT_MAX = 100;
 
-    private final ProductRows rows;
+    private final ProductRowRepository rows;
     private final ImportRules rules;
     private final ProductWriter products;
     private final ReviewStockHandler reviewing;
     private final Clock clock;
 
     ImportWriter(
-            ProductRows rows,
+            ProductRowRepository rows,
             ImportRules rules,
             ProductWriter products,
             ReviewStockHandler reviewing,

@@ -12,7 +12,7 @@ import com.winemall.product.pointofsale.StockUpdateResult.StockLineResult;
 import com.winemall.product.pointofsale.StockUpdateResult.WineStockChange;
 import com.winemall.product.stock.CorrectStockHandler;
 import com.winemall.product.stock.CounterSaleSources;
-import com.winemall.product.stock.MovementAuthors;
+import com.winemall.product.stock.MovementAuthorRepository;
 import com.winemall.product.stock.SellAtCounterHandler;
 import com.winemall.product.stock.StockMovement;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
@@ -42,8 +42,8 @@ class UpdateStockHandler {
     /// A later positive difference is more likely a delivery than the correction of a sale.
     private static final Duration TIME_TO_VOID = Duration.ofDays(1);
 
-    private final MovementAuthors authors;
-    private final StockReports reports;
+    private final MovementAuthorRepository authors;
+    private final StockReportRepository reports;
     private final Departures departures;
     private final SellAtCounterHandler selling;
     private final CorrectStockHandler correcting;
@@ -51,8 +51,8 @@ class UpdateStockHandler {
     private final Clock clock;
 
     UpdateStockHandler(
-            MovementAuthors authors,
-            StockReports reports,
+            MovementAuthorRepository authors,
+            StockReportRepository reports,
             Departures departures,
             SellAtCounterHandler selling,
             CorrectStockHandler correcting,
@@ -151,7 +151,7 @@ class UpdateStockHandler {
                             update,
                             wine.id(),
                             change,
-                            StockReports.inLedger(update.kind(), fresh.getFirst()));
+                            StockReportRepository.inLedger(update.kind(), fresh.getFirst()));
         }
         return change == 0
                 ? Optional.empty()

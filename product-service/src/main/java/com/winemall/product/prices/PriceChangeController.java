@@ -38,14 +38,14 @@ class PriceChangeController {
     /// The ids have to fit into the body of one request, and the wines into one transaction.
     private static final int WINES_MAX = 6_000;
 
-    private final PriceChanges changes;
-    private final PriceChangeQueries queries;
+    private final PriceChangeRepository changes;
+    private final PriceChangeQueryRepository queries;
     private final Idempotency idempotency;
     private final IdGenerator ids;
 
     PriceChangeController(
-            PriceChanges changes,
-            PriceChangeQueries queries,
+            PriceChangeRepository changes,
+            PriceChangeQueryRepository queries,
             Idempotency idempotency,
             IdGenerator ids) {
         this.changes = changes;

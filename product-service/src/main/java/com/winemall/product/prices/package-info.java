@@ -1,5 +1,5 @@
 /// Raises or lowers the prices of many wines together, with a preview and an undo. Begin with
-/// `PriceChanges`.
+/// `PriceChangeRepository`.
 @ApplicationModule(allowedDependencies = "catalogue")
 @NullMarked
 package com.winemall.product.prices;

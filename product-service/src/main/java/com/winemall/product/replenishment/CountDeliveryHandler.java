@@ -22,12 +22,12 @@ class CountDeliveryHandler {
     /// the order although its answer was lost.
     private static final Duration LATE_DELIVERY_MAX = Duration.ofDays(7);
 
-    private final Replenishments replenishments;
+    private final ReplenishmentRepository replenishments;
     private final ReceiveStockHandler receiving;
     private final Clock clock;
 
     CountDeliveryHandler(
-            Replenishments replenishments, ReceiveStockHandler receiving, Clock clock) {
+            ReplenishmentRepository replenishments, ReceiveStockHandler receiving, Clock clock) {
         this.replenishments = replenishments;
         this.receiving = receiving;
         this.clock = clock;

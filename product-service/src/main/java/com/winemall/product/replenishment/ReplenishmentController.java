@@ -16,9 +16,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ReplenishmentController {
 
-    private final Replenishments replenishments;
+    private final ReplenishmentRepository replenishments;
 
-    ReplenishmentController(Replenishments replenishments) {
+    ReplenishmentController(ReplenishmentRepository replenishments) {
         this.replenishments = replenishments;
     }
 

@@ -11,10 +11,10 @@ import org.springframework.stereotype.Component;
 @Component
 class ReplenishmentListener extends BatchListener<RequestReplenishment> {
 
-    private final Replenishments replenishments;
+    private final ReplenishmentRepository replenishments;
     private final Clock clock;
 
-    ReplenishmentListener(Replenishments replenishments, Clock clock) {
+    ReplenishmentListener(ReplenishmentRepository replenishments, Clock clock) {
         super(Topics.PRODUCT_REPLENISHMENTS, SupplierCalls.CONSUMER);
         this.replenishments = replenishments;
         this.clock = clock;

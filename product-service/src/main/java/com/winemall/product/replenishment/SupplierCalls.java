@@ -6,7 +6,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.ProductEvents;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockWatcher;
-import com.winemall.product.stock.Stocks;
+import com.winemall.product.stock.StockRepository;
 import com.winemall.starter.jobs.LeasedJob;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.deadletter.DeadLetterWriter;
@@ -45,8 +45,8 @@ class SupplierCalls extends LeasedJob<Replenishment> implements StockWatcher {
 
     private static final Duration PAUSE_WHEN_NOT_CALLED = Duration.ofSeconds(3);
 
-    private final Replenishments replenishments;
-    private final Stocks stocks;
+    private final ReplenishmentRepository replenishments;
+    private final StockRepository stocks;
     private final SupplierGateway supplier;
     private final Outbox outbox;
     private final DeadLetterWriter deadLetters;
@@ -55,8 +55,8 @@ class SupplierCalls extends LeasedJob<Replenishment> implements StockWatcher {
     private final Clock clock;
 
     SupplierCalls(
-            Replenishments replenishments,
-            Stocks stocks,
+            ReplenishmentRepository replenishments,
+            StockRepository stocks,
             SupplierGateway supplier,
             Outbox outbox,
             DeadLetterWriter deadLetters,

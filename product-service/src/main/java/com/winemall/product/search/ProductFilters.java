@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.product.vocabulary.CurrentTerms;
-import com.winemall.product.vocabulary.EnteredNames;
+import com.winemall.product.vocabulary.EnteredNameRepository;
 import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.vocabulary.TermList;
 import com.winemall.settings.CurrentSettings;
@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Turns the words and filters of a search into SQL. Lists and [Facets] both use it, so that the
+/// Turns the words and filters of a search into SQL. Lists and [FacetRepository] both use it, so that the
 /// number beside a choice is the number of wines that the choice then shows.
 @Component
 class ProductFilters {
 
-    /// Applies the availability rule of [ProductQueries] without counting the units, which is
+    /// Applies the availability rule of [ProductQueryRepository] without counting the units, which is
     /// faster for many products.
     private static final String IS_AVAILABLE =
             """
@@ -47,13 +47,13 @@ class ProductFilters {
     /// Shorter parts are in too many SKUs.
     private static final int PART_OF_SKU_MIN = 3;
 
-    private final SearchIndex index;
-    private final EnteredNames entered;
+    private final SearchIndexRepository index;
+    private final EnteredNameRepository entered;
     private final CurrentTerms terms;
     private final CurrentSettings settings;
 
     ProductFilters(
-            SearchIndex index, EnteredNames entered, CurrentTerms terms, CurrentSettings settings) {
+            SearchIndexRepository index, EnteredNameRepository entered, CurrentTerms terms, CurrentSettings settings) {
         this.index = index;
         this.entered = entered;
         this.terms = terms;

@@ -19,10 +19,10 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Product")
 class SearchController {
 
-    private final ProductFinder finder;
+    private final ProductSearchRepository finder;
     private final Clock clock;
 
-    SearchController(ProductFinder finder, Clock clock) {
+    SearchController(ProductSearchRepository finder, Clock clock) {
         this.finder = finder;
         this.clock = clock;
     }
@@ -75,7 +75,7 @@ class SearchController {
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     FoundProducts search(
             @Nullable Caller caller, @Valid ProductSearch search, @Valid Paging paging) {
-        if (!ProductFinder.canSortBy(search.sort())) {
+        if (!ProductSearchRepository.canSortBy(search.sort())) {
             throw ProblemException.invalid(
                     "sort",
                     "must be name, nameKo, price, vintage, newest, featured or available, perhaps with - before it");

@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.Bottling;
 import com.winemall.product.catalogue.NewProduct;
-import com.winemall.product.catalogue.ProductRows;
+import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.product.catalogue.ProductsStored;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
 import com.winemall.product.vocabulary.CurrentTerms;
@@ -44,11 +44,11 @@ class SearchTexts implements PollingJob {
     /// The grapes of the blend that the trade calls GSM.
     private static final List<String> GSM = List.of("Grenache", "Syrah", "Mourvèdre");
 
-    private final ProductRows rows;
+    private final ProductRowRepository rows;
     private final JdbcClient jdbc;
     private final CurrentTerms currentTerms;
 
-    SearchTexts(ProductRows rows, JdbcClient jdbc, CurrentTerms currentTerms) {
+    SearchTexts(ProductRowRepository rows, JdbcClient jdbc, CurrentTerms currentTerms) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.currentTerms = currentTerms;

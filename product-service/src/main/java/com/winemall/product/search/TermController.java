@@ -33,19 +33,19 @@ class TermController {
     private static final int CHOICES_DEFAULT = 20;
     private static final Paging FIRST_WINES = new Paging(0, 5, null);
 
-    private final ProductFinder finder;
-    private final SearchIndex index;
+    private final ProductSearchRepository finder;
+    private final SearchIndexRepository index;
     private final ProductFilters filters;
-    private final Facets facets;
+    private final FacetRepository facets;
 
     private final CurrentTerms currentTerms;
     private final Clock clock;
 
     TermController(
-            ProductFinder finder,
-            SearchIndex index,
+            ProductSearchRepository finder,
+            SearchIndexRepository index,
             ProductFilters filters,
-            Facets facets,
+            FacetRepository facets,
             CurrentTerms currentTerms,
             Clock clock) {
         this.finder = finder;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// What was typed into the search field: conditions such as "under 30", "1.5L", "NV" and "95
 /// points", with the words of `messages/wine-search.properties`, and the remaining words.
 ///
-/// @param words the folded words, for [SearchIndex]
+/// @param words the folded words, for [SearchIndexRepository]
 record TypedSearch(List<String> words, List<Condition> conditions) {
 
     sealed interface Condition {}

@@ -9,10 +9,10 @@ import org.springframework.stereotype.Component;
 @Component
 class BackorderPositions implements PollingJob {
 
-    private final Stocks stocks;
+    private final StockRepository stocks;
     private final Outbox outbox;
 
-    BackorderPositions(Stocks stocks, Outbox outbox) {
+    BackorderPositions(StockRepository stocks, Outbox outbox) {
         this.stocks = stocks;
         this.outbox = outbox;
     }

@@ -14,11 +14,11 @@ public class CorrectStockHandler {
 
     private static final Logger log = LoggerFactory.getLogger(CorrectStockHandler.class);
 
-    private final MovementAuthors authors;
+    private final MovementAuthorRepository authors;
     private final StockChanges changes;
     private final IdGenerator ids;
 
-    CorrectStockHandler(MovementAuthors authors, StockChanges changes, IdGenerator ids) {
+    CorrectStockHandler(MovementAuthorRepository authors, StockChanges changes, IdGenerator ids) {
         this.authors = authors;
         this.changes = changes;
         this.ids = ids;

@@ -25,7 +25,7 @@ public record CounterSaleSources(
             new CounterSaleSources(0, List.of(), List.of(), List.of(), 0);
 
     /// Names the offers in place of their items.
-    CounterSaleSources withOffers(OfferItems items) {
+    CounterSaleSources withOffers(OfferItemRepository items) {
         var offers =
                 sales.stream()
                         .map(it ->

@@ -16,11 +16,11 @@ public class ReceiveStockHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ReceiveStockHandler.class);
 
-    private final Stocks stocks;
+    private final StockRepository stocks;
     private final StockChanges changes;
-    private final OfferItems items;
+    private final OfferItemRepository items;
 
-    ReceiveStockHandler(Stocks stocks, StockChanges changes, OfferItems items) {
+    ReceiveStockHandler(StockRepository stocks, StockChanges changes, OfferItemRepository items) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

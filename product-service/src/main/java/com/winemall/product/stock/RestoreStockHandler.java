@@ -14,13 +14,13 @@ import org.springframework.transaction.support.TransactionOperations;
 @Component
 public class RestoreStockHandler {
 
-    private final Stocks stocks;
+    private final StockRepository stocks;
     private final StockChanges changes;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     RestoreStockHandler(
-            Stocks stocks, StockChanges changes, TransactionOperations transaction, Clock clock) {
+            StockRepository stocks, StockChanges changes, TransactionOperations transaction, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.transaction = transaction;

@@ -17,12 +17,12 @@ public class SellAtCounterHandler {
 
     private static final Logger log = LoggerFactory.getLogger(SellAtCounterHandler.class);
 
-    private final Stocks stocks;
+    private final StockRepository stocks;
     private final StockChanges changes;
-    private final OfferItems items;
+    private final OfferItemRepository items;
     private final Clock clock;
 
-    SellAtCounterHandler(Stocks stocks, StockChanges changes, OfferItems items, Clock clock) {
+    SellAtCounterHandler(StockRepository stocks, StockChanges changes, OfferItemRepository items, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

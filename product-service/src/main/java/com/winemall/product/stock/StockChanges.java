@@ -19,12 +19,12 @@ import org.springframework.stereotype.Component;
 @Component
 class StockChanges {
 
-    private final Stocks stocks;
+    private final StockRepository stocks;
     private final Outbox outbox;
     private final List<StockWatcher> watchers;
     private final Clock clock;
 
-    StockChanges(Stocks stocks, Outbox outbox, List<StockWatcher> watchers, Clock clock) {
+    StockChanges(StockRepository stocks, Outbox outbox, List<StockWatcher> watchers, Clock clock) {
         this.stocks = stocks;
         this.outbox = outbox;
         this.watchers = watchers;

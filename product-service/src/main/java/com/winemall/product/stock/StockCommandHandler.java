@@ -34,12 +34,12 @@ public class StockCommandHandler {
 
     private static final Logger log = LoggerFactory.getLogger(StockCommandHandler.class);
 
-    private final Stocks stocks;
+    private final StockRepository stocks;
     private final StockChanges changes;
-    private final OfferItems items;
+    private final OfferItemRepository items;
     private final Clock clock;
 
-    StockCommandHandler(Stocks stocks, StockChanges changes, OfferItems items, Clock clock) {
+    StockCommandHandler(StockRepository stocks, StockChanges changes, OfferItemRepository items, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

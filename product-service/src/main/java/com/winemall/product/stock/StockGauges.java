@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-import com.winemall.product.stock.Stocks.Holds;
+import com.winemall.product.stock.StockRepository.Holds;
 import com.winemall.starter.jobs.PolledGauges;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,7 +19,7 @@ class StockGauges {
 
     private final Supplier<Holds> latest;
 
-    StockGauges(Stocks stocks, Clock clock, PolledGauges gauges, MeterRegistry meters) {
+    StockGauges(StockRepository stocks, Clock clock, PolledGauges gauges, MeterRegistry meters) {
         this.latest =
                 gauges.poll(
                         PolledGauges.INTERVAL,

@@ -11,11 +11,11 @@ import org.springframework.stereotype.Component;
 @Component
 class StockSweeper implements PollingJob {
 
-    private final Stocks stocks;
+    private final StockRepository stocks;
     private final StockChanges changes;
     private final Clock clock;
 
-    StockSweeper(Stocks stocks, StockChanges changes, Clock clock) {
+    StockSweeper(StockRepository stocks, StockChanges changes, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.clock = clock;

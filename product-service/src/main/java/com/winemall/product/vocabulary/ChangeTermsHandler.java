@@ -17,13 +17,13 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 class ChangeTermsHandler {
 
-    private final OwnTerms own;
-    private final EnteredNames entered;
+    private final OwnTermRepository own;
+    private final EnteredNameRepository entered;
     private final ApplicationEventPublisher events;
     private final IdGenerator ids;
 
     ChangeTermsHandler(
-            OwnTerms own, EnteredNames entered, ApplicationEventPublisher events, IdGenerator ids) {
+            OwnTermRepository own, EnteredNameRepository entered, ApplicationEventPublisher events, IdGenerator ids) {
         this.own = own;
         this.entered = entered;
         this.events = events;

@@ -14,11 +14,11 @@ public class CurrentTerms {
 
     private static final Duration KEPT_FOR = Duration.ofSeconds(1);
 
-    private final OwnTerms own;
+    private final OwnTermRepository own;
     private final Clock clock;
     private volatile Kept kept = new Kept(TermLists.BUILT_IN, Instant.EPOCH);
 
-    CurrentTerms(OwnTerms own, Clock clock) {
+    CurrentTerms(OwnTermRepository own, Clock clock) {
         this.own = own;
         this.clock = clock;
     }

@@ -29,9 +29,9 @@ class OwnTermController {
 
     private final ChangeTermsHandler changing;
     private final CurrentTerms terms;
-    private final EnteredNames entered;
+    private final EnteredNameRepository entered;
 
-    OwnTermController(ChangeTermsHandler changing, CurrentTerms terms, EnteredNames entered) {
+    OwnTermController(ChangeTermsHandler changing, CurrentTerms terms, EnteredNameRepository entered) {
         this.changing = changing;
         this.terms = terms;
         this.entered = entered;

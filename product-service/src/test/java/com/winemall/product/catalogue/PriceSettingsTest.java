@@ -16,6 +16,6 @@ class PriceSettingsTest {
             String country, Duration set, long days) {
         var law = new ConsumerLaw(country, ZoneOffset.UTC, 0);
 
-        assertThat(new ProductQueries.PriceSettings(set).periodUnder(law)).hasDays(days);
+        assertThat(new ProductQueryRepository.PriceSettings(set).periodUnder(law)).hasDays(days);
     }
 }

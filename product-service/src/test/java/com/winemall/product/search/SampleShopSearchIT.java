@@ -36,7 +36,7 @@ class SampleShopSearchIT {
     private static final Path WINES = Path.of("../tools/local-mall/src/main/resources/wines.json");
 
     private final ProductWriter products;
-    private final ProductFinder finder;
+    private final ProductSearchRepository finder;
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final ProductFields fields;
@@ -44,7 +44,7 @@ class SampleShopSearchIT {
 
     SampleShopSearchIT(
             ProductWriter products,
-            ProductFinder finder,
+            ProductSearchRepository finder,
             JdbcClient jdbc,
             JsonMapper json,
             Validator validator) {

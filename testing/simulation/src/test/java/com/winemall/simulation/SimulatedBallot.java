@@ -7,7 +7,7 @@ import com.winemall.order.sales.core.ballot.Ballot;
 import com.winemall.order.sales.core.ballot.BallotEntry;
 import com.winemall.order.sales.core.ballot.BallotFileKind;
 import com.winemall.order.sales.core.ballot.BallotLot;
-import com.winemall.order.sales.core.ballot.BallotRecords;
+import com.winemall.order.sales.core.ballot.BallotRecordRepository;
 import com.winemall.order.sales.core.ballot.LotOutcome;
 import com.winemall.order.sales.core.ballot.OutcomeFile;
 import com.winemall.order.sales.core.ballot.WonOrder;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The tables of a ballot in memory.
-final class SimulatedBallot implements BallotRecords {
+final class SimulatedBallot implements BallotRecordRepository {
 
     final NavigableMap<String, BallotEntry> entries = new TreeMap<>();
     final NavigableMap<String, BallotLot> lots = new TreeMap<>();

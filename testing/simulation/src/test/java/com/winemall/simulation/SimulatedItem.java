@@ -14,7 +14,7 @@ import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.ballot.BallotEntry;
 import com.winemall.order.sales.core.ballot.WonOrder;
-import com.winemall.order.sales.core.rules.SaleRecords;
+import com.winemall.order.sales.core.rules.SaleRecordRepository;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleEffects;
 import com.winemall.order.sales.core.sale.SaleStatus;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The rows of one wine of a [SimulatedSale].
-final class SimulatedItem implements SaleRecords {
+final class SimulatedItem implements SaleRecordRepository {
 
     private final SimulatedOrders orders;
     private final List<AllocationLogEntry> log = new ArrayList<>();

@@ -230,7 +230,7 @@ final class SimulatedOrders implements SimulatedService {
                 });
     }
 
-    /// As `Refunds.lookNow`.
+    /// As `RefundRepository.lookNow`.
     void lookAtRefundsOf(OrderId id) {
         refundsOf(id).stream()
                 .filter(it -> it.dueAt() != null)

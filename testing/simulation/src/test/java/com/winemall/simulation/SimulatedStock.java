@@ -249,7 +249,7 @@ final class SimulatedStock implements SimulatedService {
         }
     }
 
-    /// As `JdbcStocks.load`.
+    /// As `JdbcStockRepository.load`.
     private StockBatch load() {
         var now = now();
         var expired =

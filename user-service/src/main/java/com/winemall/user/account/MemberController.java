@@ -23,7 +23,7 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
@@ -32,8 +32,8 @@ import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
-import com.winemall.user.session.LoginHistory;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.LoginHistoryRepository;
+import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -75,7 +75,7 @@ class MemberController {
     private static final Logger log = LoggerFactory.getLogger(MemberController.class);
 
     private final Reauthentication reauthentication;
-    private final Members members;
+    private final MemberRepository members;
     private final RegisterMembersHandler registerMembers;
     private final UpdateProfileHandler updateProfile;
     private final ConfirmEmailHandler confirmEmail;
@@ -83,14 +83,14 @@ class MemberController {
     private final DeleteAccountHandler deleteAccount;
     private final PasswordVerifier verifier;
     private final Passwords passwords;
-    private final Sessions sessions;
-    private final LoginHistory loginHistory;
+    private final SessionRepository sessions;
+    private final LoginHistoryRepository loginHistory;
     private final ProofsOfWork proofs;
     private final Idempotency idempotency;
 
     MemberController(
             Reauthentication reauthentication,
-            Members members,
+            MemberRepository members,
             RegisterMembersHandler registerMembers,
             UpdateProfileHandler updateProfile,
             ConfirmEmailHandler confirmEmail,
@@ -98,8 +98,8 @@ class MemberController {
             DeleteAccountHandler deleteAccount,
             PasswordVerifier verifier,
             Passwords passwords,
-            Sessions sessions,
-            LoginHistory loginHistory,
+            SessionRepository sessions,
+            LoginHistoryRepository loginHistory,
             ProofsOfWork proofs,
             Idempotency idempotency) {
         this.reauthentication = reauthentication;
@@ -200,7 +200,7 @@ class MemberController {
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/logins")
-    List<LoginHistory.Login> logins(Caller caller, @AuthenticationPrincipal Jwt token) {
+    List<LoginHistoryRepository.Login> logins(Caller caller, @AuthenticationPrincipal Jwt token) {
         var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
         return loginHistory.of(
                 member.id(), member.role(), token.getClaimAsString(Revocation.LOGIN_CLAIM));

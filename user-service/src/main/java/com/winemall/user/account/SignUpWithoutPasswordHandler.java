@@ -9,7 +9,7 @@ import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.password.Passwords;
@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class SignUpWithoutPasswordHandler {
 
-    private final Members members;
+    private final MemberRepository members;
     private final RegisterMembersHandler registerMembers;
     private final ConfirmEmailHandler confirmEmail;
     private final ClaimAccountHandler claimAccount;
@@ -29,7 +29,7 @@ public class SignUpWithoutPasswordHandler {
     private final Passwords passwords;
 
     SignUpWithoutPasswordHandler(
-            Members members,
+            MemberRepository members,
             RegisterMembersHandler registerMembers,
             ConfirmEmailHandler confirmEmail,
             ClaimAccountHandler claimAccount,

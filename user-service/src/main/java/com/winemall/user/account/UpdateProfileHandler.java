@@ -8,7 +8,7 @@ import com.winemall.user.email.PasswordChanges;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
 import com.winemall.user.member.ShopLanguage;
@@ -29,7 +29,7 @@ class UpdateProfileHandler {
 
     private static final Logger log = LoggerFactory.getLogger(UpdateProfileHandler.class);
 
-    private final Members members;
+    private final MemberRepository members;
     private final PasswordVerifier verifier;
     private final Passwords passwords;
     private final PasswordChanges passwordChanges;
@@ -37,7 +37,7 @@ class UpdateProfileHandler {
     private final TransactionOperations transaction;
 
     UpdateProfileHandler(
-            Members members,
+            MemberRepository members,
             PasswordVerifier verifier,
             Passwords passwords,
             PasswordChanges passwordChanges,

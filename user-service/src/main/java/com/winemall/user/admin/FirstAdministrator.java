@@ -7,7 +7,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.password.PasswordLength;
@@ -34,7 +34,7 @@ class FirstAdministrator implements ApplicationRunner {
     private static final String ACTION = "Set it to a password of your own of 10 to 128 characters";
 
     private final @Nullable Account account;
-    private final Members members;
+    private final MemberRepository members;
     private final RegisterMembersHandler registerMembers;
     private final Passwords passwords;
 
@@ -42,7 +42,7 @@ class FirstAdministrator implements ApplicationRunner {
     FirstAdministrator(
             AdminSettings settings,
             Environment environment,
-            Members members,
+            MemberRepository members,
             RegisterMembersHandler registerMembers,
             Passwords passwords) {
         this.account = checked(settings, environment);

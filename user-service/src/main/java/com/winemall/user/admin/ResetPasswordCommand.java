@@ -3,8 +3,8 @@ package com.winemall.user.admin;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.ServiceAutoConfiguration;
 import com.winemall.starter.secret.Secret;
-import com.winemall.user.email.EmailTokens;
-import com.winemall.user.email.EmailTokens.Purpose;
+import com.winemall.user.email.EmailTokenRepository;
+import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.member.EmailAddress;
 import java.util.Optional;
 import java.util.UUID;
@@ -53,12 +53,12 @@ final class ResetPasswordCommand
                             .optional();
             var token =
                     member.flatMap(id ->
-                            context.getBean(EmailTokens.class)
+                            context.getBean(EmailTokenRepository.class)
                                     .create(
                                             new CustomerId(id),
                                             Purpose.RESET_PASSWORD,
                                             email,
-                                            EmailTokens.AskedBy.STAFF,
+                                            EmailTokenRepository.AskedBy.STAFF,
                                             () -> true));
             // A command that fails leaves the account as it was.
             if (token.isPresent()) {
@@ -78,6 +78,6 @@ final class ResetPasswordCommand
         TaskSchedulingAutoConfiguration.class,
         ServiceAutoConfiguration.class
     })
-    @Import(EmailTokens.class)
+    @Import(EmailTokenRepository.class)
     private static final class Beans {}
 }

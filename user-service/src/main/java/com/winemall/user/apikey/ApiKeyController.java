@@ -45,9 +45,9 @@ class ApiKeyController {
     private static final Duration LIFETIME_MAX = Duration.ofDays(3_653);
 
     private final Clock clock;
-    private final ApiKeys keys;
+    private final ApiKeyRepository keys;
 
-    ApiKeyController(Clock clock, ApiKeys keys) {
+    ApiKeyController(Clock clock, ApiKeyRepository keys) {
         this.clock = clock;
         this.keys = keys;
     }

@@ -13,10 +13,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class KeyExchangeController {
 
-    private final ApiKeys keys;
+    private final ApiKeyRepository keys;
     private final AccessTokenIssuer tokens;
 
-    KeyExchangeController(ApiKeys keys, AccessTokenIssuer tokens) {
+    KeyExchangeController(ApiKeyRepository keys, AccessTokenIssuer tokens) {
         this.keys = keys;
         this.tokens = tokens;
     }

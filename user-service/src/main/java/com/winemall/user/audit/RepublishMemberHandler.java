@@ -4,10 +4,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.tokens.Grade;
-import com.winemall.user.grade.OrderBottles;
-import com.winemall.user.member.MemberChanges;
+import com.winemall.user.grade.OrderBottleRepository;
+import com.winemall.user.member.MemberChangeRepository;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import java.time.Clock;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -17,16 +17,16 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 class RepublishMemberHandler {
 
-    private final Members members;
-    private final MemberChanges changes;
-    private final OrderBottles orders;
+    private final MemberRepository members;
+    private final MemberChangeRepository changes;
+    private final OrderBottleRepository orders;
     private final MemberEvents events;
     private final Clock clock;
 
     RepublishMemberHandler(
-            Members members,
-            MemberChanges changes,
-            OrderBottles orders,
+            MemberRepository members,
+            MemberChangeRepository changes,
+            OrderBottleRepository orders,
             MemberEvents events,
             Clock clock) {
         this.members = members;

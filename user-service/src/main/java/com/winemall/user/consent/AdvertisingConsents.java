@@ -9,7 +9,7 @@ import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import java.time.Clock;
 import java.util.List;
 import org.slf4j.Logger;
@@ -26,16 +26,16 @@ public class AdvertisingConsents {
 
     private static final Logger log = LoggerFactory.getLogger(AdvertisingConsents.class);
 
-    private final Members members;
+    private final MemberRepository members;
     private final MemberEvents events;
-    private final ConsentEntries entries;
+    private final ConsentEntryRepository entries;
     private final IdGenerator ids;
     private final Clock clock;
 
     AdvertisingConsents(
-            Members members,
+            MemberRepository members,
             MemberEvents events,
-            ConsentEntries entries,
+            ConsentEntryRepository entries,
             IdGenerator ids,
             Clock clock) {
         this.members = members;

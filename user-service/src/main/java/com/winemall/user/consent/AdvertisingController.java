@@ -7,7 +7,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.AdvertisingChoice.Source;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -35,10 +35,10 @@ class AdvertisingController {
     private static final String UNSUBSCRIBE = "/api/advertising/unsubscribe";
     private static final String TOKEN = "[\\w-]{1,100}";
 
-    private final Members members;
+    private final MemberRepository members;
     private final AdvertisingConsents consents;
 
-    AdvertisingController(Members members, AdvertisingConsents consents) {
+    AdvertisingController(MemberRepository members, AdvertisingConsents consents) {
         this.members = members;
         this.consents = consents;
     }

@@ -2,7 +2,7 @@ package com.winemall.user.directory;
 
 import com.winemall.starter.clients.api.AddresseeLookupApi;
 import com.winemall.starter.security.AccessRules;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Set;
@@ -13,9 +13,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class AddresseeLookupController implements AddresseeLookupApi {
 
-    private final Members members;
+    private final MemberRepository members;
 
-    AddresseeLookupController(Members members) {
+    AddresseeLookupController(MemberRepository members) {
         this.members = members;
     }
 

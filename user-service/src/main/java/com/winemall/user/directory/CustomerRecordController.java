@@ -10,7 +10,7 @@ import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
 import com.winemall.user.consent.AdvertisingConsents;
 import com.winemall.user.email.ClaimAccountHandler;
-import com.winemall.user.email.EmailTokens.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.AccountBlock;
 import com.winemall.user.member.AccountDeleted;
@@ -19,9 +19,9 @@ import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.DeleteAccountHandler;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
-import com.winemall.user.session.Revocations;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.member.MemberRepository;
+import com.winemall.user.session.RevocationRepository;
+import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -53,25 +53,25 @@ import org.springframework.web.bind.annotation.RestController;
 @Transactional
 class CustomerRecordController {
 
-    private final Members members;
+    private final MemberRepository members;
     private final MemberEvents events;
     private final CustomerGroups groups;
     private final AdvertisingConsents consents;
     private final ClaimAccountHandler claimAccount;
     private final DeleteAccountHandler deleteAccount;
-    private final Sessions sessions;
-    private final Revocations revocations;
+    private final SessionRepository sessions;
+    private final RevocationRepository revocations;
     private final Clock clock;
 
     CustomerRecordController(
-            Members members,
+            MemberRepository members,
             MemberEvents events,
             CustomerGroups groups,
             AdvertisingConsents consents,
             ClaimAccountHandler claimAccount,
             DeleteAccountHandler deleteAccount,
-            Sessions sessions,
-            Revocations revocations,
+            SessionRepository sessions,
+            RevocationRepository revocations,
             Clock clock) {
         this.members = members;
         this.events = events;

@@ -2,7 +2,7 @@ package com.winemall.user.directory;
 
 import com.winemall.starter.clients.api.DirectoryApi;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
@@ -14,10 +14,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class DirectoryController implements DirectoryApi {
 
-    private final Members members;
+    private final MemberRepository members;
     private final DirectoryRepository directory;
 
-    DirectoryController(Members members, DirectoryRepository directory) {
+    DirectoryController(MemberRepository members, DirectoryRepository directory) {
         this.members = members;
         this.directory = directory;
     }

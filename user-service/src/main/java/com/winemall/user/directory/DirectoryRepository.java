@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import com.winemall.starter.clients.api.DirectoryApi.MatchingMembers;
 import com.winemall.starter.clients.api.DirectoryApi.MemberFilter;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.List;
@@ -19,9 +19,9 @@ import org.springframework.stereotype.Repository;
 class DirectoryRepository {
 
     private final JdbcClient jdbc;
-    private final Members members;
+    private final MemberRepository members;
 
-    DirectoryRepository(JdbcClient jdbc, Members members) {
+    DirectoryRepository(JdbcClient jdbc, MemberRepository members) {
         this.jdbc = jdbc;
         this.members = members;
     }
@@ -82,8 +82,8 @@ class DirectoryRepository {
         return ofGroup
                 + " and "
                 + switch (filter.only()) {
-                    case CONSENTING -> Members.CONSENTS_TO_ADVERTISING;
-                    case NOT_CONSENTING -> "(" + Members.CONSENTS_TO_ADVERTISING + ") is not true";
+                    case CONSENTING -> MemberRepository.CONSENTS_TO_ADVERTISING;
+                    case NOT_CONSENTING -> "(" + MemberRepository.CONSENTS_TO_ADVERTISING + ") is not true";
                     case UNCLAIMED -> "unclaimed";
                 };
     }

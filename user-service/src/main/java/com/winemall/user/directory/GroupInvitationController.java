@@ -7,7 +7,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.ArrayList;
@@ -28,13 +28,13 @@ class GroupInvitationController {
     private static final int MEMBERS_PER_TRANSACTION = 100;
 
     private final CustomerGroups groups;
-    private final Members members;
+    private final MemberRepository members;
     private final ClaimAccountHandler claimAccount;
     private final TransactionOperations transaction;
 
     GroupInvitationController(
             CustomerGroups groups,
-            Members members,
+            MemberRepository members,
             ClaimAccountHandler claimAccount,
             TransactionOperations transaction) {
         this.groups = groups;

@@ -3,7 +3,7 @@ package com.winemall.user.directory;
 import com.winemall.starter.clients.api.MemberLookupApi;
 import com.winemall.starter.clients.api.Profile;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
@@ -24,10 +24,10 @@ class MemberSearchController implements MemberLookupApi {
 
     private static final int FOUND_MAX = 20;
 
-    private final Members members;
+    private final MemberRepository members;
     private final DirectoryRepository directory;
 
-    MemberSearchController(Members members, DirectoryRepository directory) {
+    MemberSearchController(MemberRepository members, DirectoryRepository directory) {
         this.members = members;
         this.directory = directory;
     }

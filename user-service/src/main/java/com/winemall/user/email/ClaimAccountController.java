@@ -5,11 +5,11 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.email.EmailTokens.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PersonName;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.password.LoginAttempts;
@@ -37,14 +37,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/auth/account-claims")
 class ClaimAccountController {
 
-    private final Members members;
+    private final MemberRepository members;
     private final ClaimAccountHandler handler;
     private final Passwords passwords;
     private final LoginAttempts attempts;
     private final TransactionOperations transaction;
 
     ClaimAccountController(
-            Members members,
+            MemberRepository members,
             ClaimAccountHandler handler,
             Passwords passwords,
             LoginAttempts attempts,

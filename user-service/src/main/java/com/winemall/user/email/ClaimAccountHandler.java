@@ -5,14 +5,14 @@ import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.consent.AdvertisingConsents;
-import com.winemall.user.email.EmailTokens.AskedBy;
-import com.winemall.user.email.EmailTokens.Purpose;
+import com.winemall.user.email.EmailTokenRepository.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,16 +29,16 @@ public class ClaimAccountHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ClaimAccountHandler.class);
 
-    private final Members members;
-    private final EmailTokens tokens;
+    private final MemberRepository members;
+    private final EmailTokenRepository tokens;
     private final ConfirmEmailHandler confirmEmail;
     private final AdvertisingConsents consents;
     private final MemberEvents events;
     private final Clock clock;
 
     ClaimAccountHandler(
-            Members members,
-            EmailTokens tokens,
+            MemberRepository members,
+            EmailTokenRepository tokens,
             ConfirmEmailHandler confirmEmail,
             AdvertisingConsents consents,
             MemberEvents events,

@@ -6,12 +6,12 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLater;
-import com.winemall.user.email.EmailTokens.Purpose;
+import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.PermitAll;
@@ -73,7 +73,7 @@ class ConfirmEmailController {
         if (body.password() != null) {
             confirmEmail.request(verifier.verify(caller, body.password(), request), email);
         } else if (!confirmEmail.correct(
-                caller.id(), email, token.getClaimAsInstant(Sessions.PROVIDER_LOGIN_CLAIM))) {
+                caller.id(), email, token.getClaimAsInstant(SessionRepository.PROVIDER_LOGIN_CLAIM))) {
             throw ProblemException.invalid("password", "must not be null");
         }
     }

@@ -4,17 +4,17 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.email.EmailTokens.AskedBy;
-import com.winemall.user.email.EmailTokens.Purpose;
+import com.winemall.user.email.EmailTokenRepository.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailLocks;
+import com.winemall.user.member.EmailLockRepository;
 import com.winemall.user.member.EmailTaken;
-import com.winemall.user.member.FormerMailboxes;
+import com.winemall.user.member.FormerMailboxRepository;
 import com.winemall.user.member.FreshLoginRequired;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.VerifiedPassword;
 import java.time.Clock;
@@ -34,22 +34,22 @@ public class ConfirmEmailHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ConfirmEmailHandler.class);
 
-    private final Members members;
-    private final EmailLocks emailLocks;
+    private final MemberRepository members;
+    private final EmailLockRepository emailLocks;
     private final PasswordVerifier verifier;
-    private final EmailTokens tokens;
+    private final EmailTokenRepository tokens;
     private final MailboxQuota quota;
-    private final FormerMailboxes mailboxes;
+    private final FormerMailboxRepository mailboxes;
     private final MemberEvents events;
     private final Clock clock;
 
     ConfirmEmailHandler(
-            Members members,
-            EmailLocks emailLocks,
+            MemberRepository members,
+            EmailLockRepository emailLocks,
             PasswordVerifier verifier,
-            EmailTokens tokens,
+            EmailTokenRepository tokens,
             MailboxQuota quota,
-            FormerMailboxes mailboxes,
+            FormerMailboxRepository mailboxes,
             MemberEvents events,
             Clock clock) {
         this.members = members;

@@ -1,8 +1,8 @@
 package com.winemall.user.email;
 
 import com.winemall.user.member.Member;
-import com.winemall.user.passkey.Passkeys;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.passkey.PasskeyRepository;
+import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
 import org.springframework.stereotype.Component;
 
@@ -12,12 +12,12 @@ import org.springframework.stereotype.Component;
 public class PasswordChanges {
 
     private final AccountRecovery recovery;
-    private final Passkeys passkeys;
-    private final Sessions sessions;
-    private final EmailTokens tokens;
+    private final PasskeyRepository passkeys;
+    private final SessionRepository sessions;
+    private final EmailTokenRepository tokens;
 
     PasswordChanges(
-            AccountRecovery recovery, Passkeys passkeys, Sessions sessions, EmailTokens tokens) {
+            AccountRecovery recovery, PasskeyRepository passkeys, SessionRepository sessions, EmailTokenRepository tokens) {
         this.recovery = recovery;
         this.passkeys = passkeys;
         this.sessions = sessions;

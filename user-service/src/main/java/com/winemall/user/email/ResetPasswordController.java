@@ -5,14 +5,14 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.email.EmailTokens.AskedBy;
-import com.winemall.user.email.EmailTokens.Purpose;
+import com.winemall.user.email.EmailTokenRepository.AskedBy;
+import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
@@ -40,8 +40,8 @@ class ResetPasswordController {
 
     private static final Logger log = LoggerFactory.getLogger(ResetPasswordController.class);
 
-    private final Members members;
-    private final EmailTokens tokens;
+    private final MemberRepository members;
+    private final EmailTokenRepository tokens;
     private final MailboxQuota quota;
     private final ClaimAccountHandler claimAccount;
     private final Passwords passwords;
@@ -52,8 +52,8 @@ class ResetPasswordController {
     private final Clock clock;
 
     ResetPasswordController(
-            Members members,
-            EmailTokens tokens,
+            MemberRepository members,
+            EmailTokenRepository tokens,
             MailboxQuota quota,
             ClaimAccountHandler claimAccount,
             Passwords passwords,

@@ -15,10 +15,10 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.starter.messaging.BatchListener;
 import com.winemall.tokens.Grade;
-import com.winemall.user.grade.OrderBottles.Row;
+import com.winemall.user.grade.OrderBottleRepository.Row;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -37,12 +37,12 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(PaidOrderListener.class);
 
-    private final Members members;
-    private final OrderBottles orders;
+    private final MemberRepository members;
+    private final OrderBottleRepository orders;
     private final MemberEvents events;
     private final Clock clock;
 
-    PaidOrderListener(Members members, OrderBottles orders, MemberEvents events, Clock clock) {
+    PaidOrderListener(MemberRepository members, OrderBottleRepository orders, MemberEvents events, Clock clock) {
         super(Topics.ORDER_EVENTS, "vip");
         this.members = members;
         this.orders = orders;

@@ -7,7 +7,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PersonName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,15 +33,15 @@ public class CustomerGroups {
 
     private static final int MEMBERS_PER_QUERY = 1_000;
 
-    private final GroupDefinitions definitions;
-    private final Members members;
+    private final GroupDefinitionRepository definitions;
+    private final MemberRepository members;
     private final MemberEvents events;
     private final JdbcClient jdbc;
     private final IdGenerator ids;
 
     CustomerGroups(
-            GroupDefinitions definitions,
-            Members members,
+            GroupDefinitionRepository definitions,
+            MemberRepository members,
             MemberEvents events,
             JdbcClient jdbc,
             IdGenerator ids) {
@@ -72,7 +72,7 @@ public class CustomerGroups {
                         left join member on group_ids <> '{}' and group_ids @> array[customer_group.id]
                         group by customer_group.id order by lower(customer_group.name)
                         """
-                                .formatted(Members.CONSENTS_TO_ADVERTISING))
+                                .formatted(MemberRepository.CONSENTS_TO_ADVERTISING))
                 .query(RecordMapper.of(CustomerGroup.class))
                 .list();
     }

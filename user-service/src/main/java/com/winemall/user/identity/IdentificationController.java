@@ -27,14 +27,14 @@ class IdentificationController {
 
     private final AdvertisingConsents consents;
     private final Optional<AdultCheck> agency;
-    private final IdentifiedPeople people;
+    private final IdentifiedPersonRepository people;
     private final AgeLimit ageLimit;
     private final Clock clock;
 
     IdentificationController(
             AdvertisingConsents consents,
             Optional<AdultCheck> agency,
-            IdentifiedPeople people,
+            IdentifiedPersonRepository people,
             AgeLimit ageLimit,
             Clock clock) {
         this.consents = consents;

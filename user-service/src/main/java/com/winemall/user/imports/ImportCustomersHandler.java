@@ -7,10 +7,10 @@ import com.winemall.user.consent.AdvertisingConsents;
 import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
-import com.winemall.user.member.FormerMailboxes;
+import com.winemall.user.member.FormerMailboxRepository;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.password.Passwords;
@@ -37,22 +37,22 @@ class ImportCustomersHandler {
     private static final int ROWS_PER_BATCH = 500;
     private static final int NAME_LENGTH_MAX = 100;
 
-    private final Members members;
+    private final MemberRepository members;
     private final RegisterMembersHandler registerMembers;
     private final CustomerGroups groups;
     private final AdvertisingConsents consents;
-    private final FormerMailboxes formerMailboxes;
+    private final FormerMailboxRepository formerMailboxes;
     private final MemberEvents events;
     private final Passwords passwords;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     ImportCustomersHandler(
-            Members members,
+            MemberRepository members,
             RegisterMembersHandler registerMembers,
             CustomerGroups groups,
             AdvertisingConsents consents,
-            FormerMailboxes formerMailboxes,
+            FormerMailboxRepository formerMailboxes,
             MemberEvents events,
             Passwords passwords,
             TransactionOperations transaction,

@@ -13,7 +13,7 @@ import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.secret.RandomToken;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import com.winemall.user.token.AccessTokenIssuer;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -50,14 +50,14 @@ class LoadTestController {
     private final RegisterMembersHandler registerMembers;
     private final AccessTokenIssuer accessTokens;
     private final Passwords passwords;
-    private final Sessions sessions;
+    private final SessionRepository sessions;
     private final TransactionOperations transaction;
 
     LoadTestController(
             RegisterMembersHandler registerMembers,
             AccessTokenIssuer accessTokens,
             Passwords passwords,
-            Sessions sessions,
+            SessionRepository sessions,
             TransactionOperations transaction) {
         this.sessions = sessions;
         this.transaction = transaction;

@@ -4,7 +4,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.user.login.LoginHandler.TokenPair;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
@@ -24,9 +24,9 @@ class AuthController {
 
     private final RenewLoginsHandler renewals;
     private final LoginHandler handler;
-    private final Sessions sessions;
+    private final SessionRepository sessions;
 
-    AuthController(RenewLoginsHandler renewals, LoginHandler handler, Sessions sessions) {
+    AuthController(RenewLoginsHandler renewals, LoginHandler handler, SessionRepository sessions) {
         this.renewals = renewals;
         this.handler = handler;
         this.sessions = sessions;

@@ -8,7 +8,7 @@ import com.winemall.user.member.Member;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.secondfactor.SecondFactors;
 import com.winemall.user.session.Session;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import com.winemall.user.token.AccessTokenIssuer;
 import com.winemall.user.token.AccessTokenIssuer.AccessToken;
 import org.jspecify.annotations.Nullable;
@@ -21,14 +21,14 @@ class LoginHandler {
 
     private final PasswordVerifier verifier;
     private final SecondFactors secondFactors;
-    private final Sessions sessions;
+    private final SessionRepository sessions;
     private final AccessTokenIssuer accessTokens;
     private final TransactionOperations transaction;
 
     LoginHandler(
             PasswordVerifier verifier,
             SecondFactors secondFactors,
-            Sessions sessions,
+            SessionRepository sessions,
             AccessTokenIssuer accessTokens,
             TransactionOperations transaction) {
         this.verifier = verifier;

@@ -9,8 +9,8 @@ import com.winemall.tokens.Revocation;
 import com.winemall.user.member.Reauthentication;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
-import com.winemall.user.passkey.Passkeys;
-import com.winemall.user.passkey.Passkeys.Passkey;
+import com.winemall.user.passkey.PasskeyRepository;
+import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
@@ -42,14 +42,14 @@ class PasskeyController {
     private static final String OWN = "/api/users/me/passkeys";
 
     private final PasskeyHandler handler;
-    private final Passkeys passkeys;
+    private final PasskeyRepository passkeys;
     private final RelyingParty relyingParty;
     private final Reauthentication reauthentication;
     private final SessionCookies cookies;
 
     PasskeyController(
             PasskeyHandler handler,
-            Passkeys passkeys,
+            PasskeyRepository passkeys,
             RelyingParty relyingParty,
             Reauthentication reauthentication,
             SessionCookies cookies) {

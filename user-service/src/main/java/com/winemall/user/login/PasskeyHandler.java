@@ -12,16 +12,16 @@ import com.winemall.user.member.AccountBlocked;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.PasskeyChallenges;
 import com.winemall.user.passkey.PasskeyRefused;
-import com.winemall.user.passkey.Passkeys;
-import com.winemall.user.passkey.Passkeys.Passkey;
+import com.winemall.user.passkey.PasskeyRepository;
+import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
 import com.winemall.user.secondfactor.SecondFactors;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -36,23 +36,23 @@ class PasskeyHandler {
 
     private static final String LOGIN_SCOPE = "login";
 
-    private final Passkeys passkeys;
+    private final PasskeyRepository passkeys;
     private final PasskeyChallenges challenges;
     private final RelyingParty relyingParty;
-    private final Members members;
+    private final MemberRepository members;
     private final SecondFactors secondFactors;
-    private final Sessions sessions;
+    private final SessionRepository sessions;
     private final LoginHandler logins;
     private final MemberEvents events;
     private final TransactionOperations transaction;
 
     PasskeyHandler(
-            Passkeys passkeys,
+            PasskeyRepository passkeys,
             PasskeyChallenges challenges,
             RelyingParty relyingParty,
-            Members members,
+            MemberRepository members,
             SecondFactors secondFactors,
-            Sessions sessions,
+            SessionRepository sessions,
             LoginHandler logins,
             MemberEvents events,
             TransactionOperations transaction) {

@@ -5,7 +5,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.user.login.LoginHandler.TokenPair;
-import com.winemall.user.login.ProviderLinks.ProviderLink;
+import com.winemall.user.login.ProviderLinkRepository.ProviderLink;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.PasswordVerifier;
@@ -41,17 +41,17 @@ import org.springframework.web.bind.annotation.RestController;
 class ProviderController {
 
     private final Providers providers;
-    private final PendingLogins pending;
+    private final PendingLoginRepository pending;
     private final ProviderLoginHandler handler;
-    private final ProviderLinks links;
+    private final ProviderLinkRepository links;
     private final PasswordVerifier verifier;
     private final SessionCookies cookies;
 
     ProviderController(
             Providers providers,
-            PendingLogins pending,
+            PendingLoginRepository pending,
             ProviderLoginHandler handler,
-            ProviderLinks links,
+            ProviderLinkRepository links,
             PasswordVerifier verifier,
             SessionCookies cookies) {
         this.providers = providers;

@@ -9,12 +9,12 @@ import com.winemall.user.account.SignUpWithoutPasswordHandler;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.VerifiedPassword;
 import com.winemall.user.oidc.Identity;
 import com.winemall.user.secondfactor.SecondFactors;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,23 +30,23 @@ class ProviderLoginHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ProviderLoginHandler.class);
 
-    private final PendingLogins pending;
-    private final ProviderLinks links;
-    private final Members members;
+    private final PendingLoginRepository pending;
+    private final ProviderLinkRepository links;
+    private final MemberRepository members;
     private final PasswordVerifier verifier;
     private final SignUpWithoutPasswordHandler signUp;
     private final SecondFactors secondFactors;
-    private final Sessions sessions;
+    private final SessionRepository sessions;
     private final LoginHandler logins;
 
     ProviderLoginHandler(
-            PendingLogins pending,
-            ProviderLinks links,
-            Members members,
+            PendingLoginRepository pending,
+            ProviderLinkRepository links,
+            MemberRepository members,
             PasswordVerifier verifier,
             SignUpWithoutPasswordHandler signUp,
             SecondFactors secondFactors,
-            Sessions sessions,
+            SessionRepository sessions,
             LoginHandler logins) {
         this.pending = pending;
         this.links = links;

@@ -6,10 +6,10 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
-import com.winemall.user.session.Sessions;
-import com.winemall.user.session.Sessions.Renewal;
-import com.winemall.user.session.Sessions.Use;
+import com.winemall.user.member.MemberRepository;
+import com.winemall.user.session.SessionRepository;
+import com.winemall.user.session.SessionRepository.Renewal;
+import com.winemall.user.session.SessionRepository.Use;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -33,14 +33,14 @@ class RenewLoginsHandler {
     private static final Outcome REUSED =
             new Outcome.Refused(UserProblem.REFRESH_REUSED, "This login has ended; log in again");
 
-    private final Sessions sessions;
-    private final Members members;
+    private final SessionRepository sessions;
+    private final MemberRepository members;
     private final LoginHandler logins;
     private final TransactionOperations transaction;
 
     RenewLoginsHandler(
-            Sessions sessions,
-            Members members,
+            SessionRepository sessions,
+            MemberRepository members,
             LoginHandler logins,
             TransactionOperations transaction) {
         this.sessions = sessions;

@@ -7,7 +7,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemAnswers;
 import com.winemall.user.login.RenewLoginsHandler.Outcome;
-import com.winemall.user.session.Sessions.Use;
+import com.winemall.user.session.SessionRepository.Use;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
 import com.winemall.user.UserProblem;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
@@ -27,13 +27,13 @@ class SessionController {
 
     private final RenewLoginsHandler renewals;
     private final LoginHandler handler;
-    private final Sessions sessions;
+    private final SessionRepository sessions;
     private final SessionCookies cookies;
 
     SessionController(
             RenewLoginsHandler renewals,
             LoginHandler handler,
-            Sessions sessions,
+            SessionRepository sessions,
             SessionCookies cookies) {
         this.renewals = renewals;
         this.handler = handler;

@@ -5,7 +5,7 @@ import com.winemall.starter.web.ClientNetwork;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.secret.ServiceSecret;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -34,11 +34,11 @@ class SessionCookies {
     /// The longest cookie lifetime that browsers accept.
     private static final Duration BROWSER_LIFETIME = Duration.ofDays(400);
 
-    private final Sessions sessions;
+    private final SessionRepository sessions;
     private final ServiceSecret secret;
     private final Clock clock;
 
-    SessionCookies(Sessions sessions, ServiceSecret secret, Clock clock) {
+    SessionCookies(SessionRepository sessions, ServiceSecret secret, Clock clock) {
         this.sessions = sessions;
         this.secret = secret;
         this.clock = clock;
@@ -101,8 +101,8 @@ class SessionCookies {
         var expiry = clock.instant().plus(accessLifetime).getEpochSecond();
         return List.of(
                 ofHost(https, "access", tokens.accessToken().value(), accessLifetime),
-                hidden(https, "refresh", tokens.refreshToken().value(), Sessions.TOKEN_LIFETIME),
-                session(https, "" + expiry, Sessions.TOKEN_LIFETIME));
+                hidden(https, "refresh", tokens.refreshToken().value(), SessionRepository.TOKEN_LIFETIME),
+                session(https, "" + expiry, SessionRepository.TOKEN_LIFETIME));
     }
 
     /// Returns the values of `Set-Cookie` that remove a browser's tokens.
@@ -113,14 +113,14 @@ class SessionCookies {
                 session(https, "", Duration.ZERO));
     }
 
-    /// Returns the token for [PendingLogins]. Like the access token, it is in a `__Host-` cookie,
+    /// Returns the token for [PendingLoginRepository]. Like the access token, it is in a `__Host-` cookie,
     /// which no other host of the domain can set.
     static Optional<Secret> pending(HttpServletRequest request) {
         return value(request, hostName(request.isSecure(), "pending")).map(Secret::new);
     }
 
     static void setPending(HttpServletRequest request, HttpServletResponse response, Secret token) {
-        add(response, ofHost(request.isSecure(), "pending", token.value(), PendingLogins.LIFETIME));
+        add(response, ofHost(request.isSecure(), "pending", token.value(), PendingLoginRepository.LIFETIME));
     }
 
     static void clearPending(HttpServletRequest request, HttpServletResponse response) {

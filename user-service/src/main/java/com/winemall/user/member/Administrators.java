@@ -15,10 +15,10 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 public class Administrators {
 
-    private final Members members;
+    private final MemberRepository members;
     private final JdbcClient jdbc;
 
-    Administrators(Members members, JdbcClient jdbc) {
+    Administrators(MemberRepository members, JdbcClient jdbc) {
         this.members = members;
         this.jdbc = jdbc;
     }

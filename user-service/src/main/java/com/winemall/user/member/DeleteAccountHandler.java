@@ -5,7 +5,7 @@ import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.session.Revocations;
+import com.winemall.user.session.RevocationRepository;
 import java.time.Clock;
 import java.util.List;
 import org.slf4j.Logger;
@@ -21,24 +21,24 @@ public class DeleteAccountHandler {
 
     private static final Logger log = LoggerFactory.getLogger(DeleteAccountHandler.class);
 
-    private final Members members;
+    private final MemberRepository members;
     private final PasswordVerifier verifier;
     private final Administrators administrators;
-    private final FormerMailboxes mailboxes;
+    private final FormerMailboxRepository mailboxes;
     private final PersonalDataEraser eraser;
     private final MemberEvents events;
-    private final Revocations revocations;
+    private final RevocationRepository revocations;
     private final List<AccountDeletionListener> listeners;
     private final Clock clock;
 
     DeleteAccountHandler(
-            Members members,
+            MemberRepository members,
             PasswordVerifier verifier,
             Administrators administrators,
-            FormerMailboxes mailboxes,
+            FormerMailboxRepository mailboxes,
             PersonalDataEraser eraser,
             MemberEvents events,
-            Revocations revocations,
+            RevocationRepository revocations,
             List<AccountDeletionListener> listeners,
             Clock clock) {
         this.members = members;

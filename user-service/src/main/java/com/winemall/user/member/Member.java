@@ -27,7 +27,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A member of the shop. A member is changed only while [Members#findLockedById] locks the row,
+/// A member of the shop. A member is changed only while [MemberRepository#findLockedById] locks the row,
 /// which is deleted when the member leaves.
 @Entity
 public final class Member extends EntityWithAssignedId<UUID> {

@@ -20,14 +20,14 @@ import org.springframework.stereotype.Component;
 public class MemberEvents {
 
     private final Outbox outbox;
-    private final MemberChanges published;
+    private final MemberChangeRepository published;
     private final LinkTokens links;
     private final IdGenerator ids;
     private final Clock clock;
 
     MemberEvents(
             Outbox outbox,
-            MemberChanges published,
+            MemberChangeRepository published,
             ServiceKeys keys,
             IdGenerator ids,
             Clock clock) {

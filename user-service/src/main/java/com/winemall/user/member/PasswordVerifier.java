@@ -23,11 +23,11 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class PasswordVerifier {
 
-    private final Members members;
+    private final MemberRepository members;
     private final Passwords passwords;
     private final LoginAttempts attempts;
 
-    PasswordVerifier(Members members, Passwords passwords, LoginAttempts attempts) {
+    PasswordVerifier(MemberRepository members, Passwords passwords, LoginAttempts attempts) {
         this.members = members;
         this.passwords = passwords;
         this.attempts = attempts;

@@ -3,7 +3,7 @@ package com.winemall.user.member;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +14,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class Reauthentication {
 
-    private final Members members;
+    private final MemberRepository members;
     private final PasswordVerifier verifier;
     private final Clock clock;
 
-    Reauthentication(Members members, PasswordVerifier verifier, Clock clock) {
+    Reauthentication(MemberRepository members, PasswordVerifier verifier, Clock clock) {
         this.members = members;
         this.verifier = verifier;
         this.clock = clock;
@@ -39,7 +39,7 @@ public class Reauthentication {
             throw ProblemException.invalid("password", "must not be null");
         }
         FreshLoginRequired.check(
-                token.getClaimAsInstant(Sessions.PROVIDER_LOGIN_CLAIM), clock.instant());
+                token.getClaimAsInstant(SessionRepository.PROVIDER_LOGIN_CLAIM), clock.instant());
         return member;
     }
 }

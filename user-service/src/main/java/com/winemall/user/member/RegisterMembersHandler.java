@@ -8,21 +8,21 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds members and publishes their registration. [EmailLocks] decides between two sign-ups with
+/// Adds members and publishes their registration. [EmailLockRepository] decides between two sign-ups with
 /// one e-mail address.
 @Component
 @Transactional
 public class RegisterMembersHandler {
 
-    private final Members members;
-    private final EmailLocks emailLocks;
+    private final MemberRepository members;
+    private final EmailLockRepository emailLocks;
     private final MemberEvents events;
     private final IdGenerator ids;
     private final Clock clock;
 
     RegisterMembersHandler(
-            Members members,
-            EmailLocks emailLocks,
+            MemberRepository members,
+            EmailLockRepository emailLocks,
             MemberEvents events,
             IdGenerator ids,
             Clock clock) {

@@ -16,11 +16,11 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 public class SecurityChanges {
 
-    private final Members members;
+    private final MemberRepository members;
     private final MemberEvents events;
     private final Clock clock;
 
-    SecurityChanges(Members members, MemberEvents events, Clock clock) {
+    SecurityChanges(MemberRepository members, MemberEvents events, Clock clock) {
         this.members = members;
         this.events = events;
         this.clock = clock;

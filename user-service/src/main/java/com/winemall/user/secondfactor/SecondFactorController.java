@@ -12,7 +12,7 @@ import com.winemall.starter.web.StepUpRequired;
 import com.winemall.starter.web.pictures.QrCode;
 import com.winemall.tokens.Revocation;
 import com.winemall.user.member.AccountDeleted;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
@@ -45,14 +45,14 @@ class SecondFactorController {
     private final Clock clock;
     private final CurrentSettings settings;
     private final SecondFactors factors;
-    private final Members members;
+    private final MemberRepository members;
     private final PasswordVerifier passwords;
 
     SecondFactorController(
             Clock clock,
             CurrentSettings settings,
             SecondFactors factors,
-            Members members,
+            MemberRepository members,
             PasswordVerifier passwords) {
         this.clock = clock;
         this.settings = settings;

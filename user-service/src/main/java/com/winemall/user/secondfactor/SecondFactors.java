@@ -12,14 +12,14 @@ import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.SecurityChanges;
-import com.winemall.user.passkey.Passkeys;
+import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.secret.KeyCipher;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -52,13 +52,13 @@ public class SecondFactors {
 
     private final AccountRecovery recovery;
     private final SecurityChanges securityChanges;
-    private final Passkeys passkeys;
+    private final PasskeyRepository passkeys;
     private final JdbcClient jdbc;
     private final LoginAttempts attempts;
     private final ServiceSecret secret;
     private final KeyCipher cipher;
-    private final Members members;
-    private final Sessions sessions;
+    private final MemberRepository members;
+    private final SessionRepository sessions;
     private final boolean isRequiredForStaff;
     private final TransactionOperations transaction;
     private final Clock clock;
@@ -67,12 +67,12 @@ public class SecondFactors {
     SecondFactors(
             AccountRecovery recovery,
             SecurityChanges securityChanges,
-            Passkeys passkeys,
+            PasskeyRepository passkeys,
             JdbcClient jdbc,
             LoginAttempts attempts,
             ServiceSecret secret,
-            Members members,
-            Sessions sessions,
+            MemberRepository members,
+            SessionRepository sessions,
             SecondFactorSettings settings,
             Environment environment,
             TransactionOperations transaction,

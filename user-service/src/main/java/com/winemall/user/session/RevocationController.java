@@ -14,9 +14,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class RevocationController {
 
-    private final Revocations revocations;
+    private final RevocationRepository revocations;
 
-    RevocationController(Revocations revocations) {
+    RevocationController(RevocationRepository revocations) {
         this.revocations = revocations;
     }
 

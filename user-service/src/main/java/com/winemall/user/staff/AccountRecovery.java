@@ -2,10 +2,10 @@ package com.winemall.user.staff;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.Role;
-import com.winemall.user.apikey.ApiKeys;
+import com.winemall.user.apikey.ApiKeyRepository;
 import com.winemall.user.member.AccountDeletionListener;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -17,11 +17,11 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 public class AccountRecovery implements AccountDeletionListener {
 
-    private final Members members;
-    private final ApiKeys keys;
-    private final StaffInvitations invitations;
+    private final MemberRepository members;
+    private final ApiKeyRepository keys;
+    private final StaffInvitationRepository invitations;
 
-    AccountRecovery(Members members, ApiKeys keys, StaffInvitations invitations) {
+    AccountRecovery(MemberRepository members, ApiKeyRepository keys, StaffInvitationRepository invitations) {
         this.members = members;
         this.keys = keys;
         this.invitations = invitations;

@@ -5,7 +5,7 @@ import com.winemall.starter.clients.api.AdministratorLookupApi;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
@@ -14,9 +14,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class AdministratorLookupController implements AdministratorLookupApi {
 
-    private final Members members;
+    private final MemberRepository members;
 
-    AdministratorLookupController(Members members) {
+    AdministratorLookupController(MemberRepository members) {
         this.members = members;
     }
 

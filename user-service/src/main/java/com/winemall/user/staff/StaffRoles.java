@@ -13,14 +13,14 @@ import com.winemall.user.member.Administrators;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.member.SecurityChanges;
-import com.winemall.user.passkey.Passkeys;
+import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.secret.RandomToken;
-import com.winemall.user.session.Revocations;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.RevocationRepository;
+import com.winemall.user.session.SessionRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -39,30 +39,30 @@ class StaffRoles {
 
     private final AccountRecovery recovery;
     private final SecurityChanges securityChanges;
-    private final Passkeys passkeys;
+    private final PasskeyRepository passkeys;
     private final Administrators administrators;
-    private final Members members;
+    private final MemberRepository members;
     private final RegisterMembersHandler registerMembers;
     private final MemberEvents events;
-    private final Sessions sessions;
-    private final Revocations revocations;
-    private final StaffInvitations invitations;
-    private final RoleChangeEntries history;
+    private final SessionRepository sessions;
+    private final RevocationRepository revocations;
+    private final StaffInvitationRepository invitations;
+    private final RoleChangeEntryRepository history;
     private final IdGenerator ids;
     private final Clock clock;
 
     StaffRoles(
             AccountRecovery recovery,
             SecurityChanges securityChanges,
-            Passkeys passkeys,
+            PasskeyRepository passkeys,
             Administrators administrators,
-            Members members,
+            MemberRepository members,
             RegisterMembersHandler registerMembers,
             MemberEvents events,
-            Sessions sessions,
-            Revocations revocations,
-            StaffInvitations invitations,
-            RoleChangeEntries history,
+            SessionRepository sessions,
+            RevocationRepository revocations,
+            StaffInvitationRepository invitations,
+            RoleChangeEntryRepository history,
             IdGenerator ids,
             Clock clock) {
         this.recovery = recovery;

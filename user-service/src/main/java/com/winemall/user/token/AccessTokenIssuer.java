@@ -15,7 +15,7 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.Session;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +61,7 @@ public class AccessTokenIssuer {
     public AccessToken issueAfterProviderLogin(Member member, Session session) {
         var now = clock.instant().getEpochSecond();
         var claims =
-                claimsOf(member, Role.CUSTOMER, session).claim(Sessions.PROVIDER_LOGIN_CLAIM, now);
+                claimsOf(member, Role.CUSTOMER, session).claim(SessionRepository.PROVIDER_LOGIN_CLAIM, now);
         return issue(claims, LIFETIME);
     }
 

@@ -9,7 +9,7 @@ import com.winemall.user.Api;
 import com.winemall.user.AtOnce;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.admin.FirstAdministrator.AdminSettings;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.password.Passwords;
 import java.util.Locale;
@@ -22,14 +22,14 @@ class FirstAdministratorIT {
 
     private final Api api;
     private final Environment environment;
-    private final Members members;
+    private final MemberRepository members;
     private final RegisterMembersHandler registerMembers;
     private final Passwords passwords;
 
     FirstAdministratorIT(
             Api api,
             Environment environment,
-            Members members,
+            MemberRepository members,
             RegisterMembersHandler registerMembers,
             Passwords passwords) {
         this.api = api;

@@ -18,7 +18,7 @@ import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTaken;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,7 +119,7 @@ class ConfirmEmailIT {
     /// PostgreSQL would write the address of a violated constraint into its log.
     @Test
     void a_taken_mailbox_is_refused_without_an_error_of_the_database(
-            @Autowired Members members,
+            @Autowired MemberRepository members,
             @Autowired ConfirmEmailHandler confirming,
             @Autowired TransactionOperations transaction) {
         var owner = api.aMember();

@@ -319,7 +319,7 @@ class ProviderLoginIT {
         assertThat(browser.signUp(email).outcome()).isEqualTo(FAILED);
 
         arrive(browser, "kakao");
-        clock.advance(PendingLogins.LIFETIME.plus(Duration.ofSeconds(1)));
+        clock.advance(PendingLoginRepository.LIFETIME.plus(Duration.ofSeconds(1)));
         assertThat(browser.signUp(email).outcome()).isEqualTo(FAILED);
 
         arrive(browser, "kakao");

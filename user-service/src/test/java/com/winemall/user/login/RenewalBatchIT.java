@@ -10,7 +10,7 @@ import com.winemall.test.TestTokens;
 import com.winemall.user.Api;
 import com.winemall.user.AtOnce;
 import com.winemall.user.UserServiceTest;
-import com.winemall.user.session.Sessions.Use;
+import com.winemall.user.session.SessionRepository.Use;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

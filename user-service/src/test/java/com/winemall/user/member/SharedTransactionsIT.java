@@ -25,11 +25,11 @@ import org.springframework.transaction.support.TransactionOperations;
 @UserServiceTest
 class SharedTransactionsIT {
 
-    private final Members members;
+    private final MemberRepository members;
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
 
-    SharedTransactionsIT(Members members, JdbcClient jdbc, TransactionOperations transaction) {
+    SharedTransactionsIT(MemberRepository members, JdbcClient jdbc, TransactionOperations transaction) {
         this.members = members;
         this.jdbc = jdbc;
         this.transaction = transaction;

@@ -13,13 +13,13 @@ import com.winemall.user.Api.Account;
 import com.winemall.user.Api.Answer;
 import com.winemall.user.Device;
 import com.winemall.user.UserServiceTest;
-import com.winemall.user.member.Members;
+import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.SecurityChanges;
-import com.winemall.user.passkey.Passkeys;
+import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.secondfactor.SecondFactors.SecondFactorSettings;
 import com.winemall.user.secret.ServiceSecret;
-import com.winemall.user.session.Sessions;
+import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -41,11 +41,11 @@ class SecondFactorIT {
 
     private final AccountRecovery recovery;
     private final SecurityChanges securityChanges;
-    private final Passkeys passkeys;
+    private final PasskeyRepository passkeys;
     private final Api api;
     private final TestClock clock;
-    private final Members members;
-    private final Sessions sessions;
+    private final MemberRepository members;
+    private final SessionRepository sessions;
     private final JdbcClient jdbc;
     private final LoginAttempts attempts;
     private final ServiceSecret secret;
@@ -54,11 +54,11 @@ class SecondFactorIT {
     SecondFactorIT(
             AccountRecovery recovery,
             SecurityChanges securityChanges,
-            Passkeys passkeys,
+            PasskeyRepository passkeys,
             Api api,
             TestClock clock,
-            Members members,
-            Sessions sessions,
+            MemberRepository members,
+            SessionRepository sessions,
             JdbcClient jdbc,
             LoginAttempts attempts,
             ServiceSecret secret,

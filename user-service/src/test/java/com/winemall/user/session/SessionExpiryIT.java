@@ -17,14 +17,14 @@ class SessionExpiryIT {
 
     private final Housekeeping housekeeping;
     private final Api api;
-    private final Sessions sessions;
+    private final SessionRepository sessions;
     private final TestClock clock;
     private final JdbcClient jdbc;
 
     SessionExpiryIT(
             Housekeeping housekeeping,
             Api api,
-            Sessions sessions,
+            SessionRepository sessions,
             TestClock clock,
             JdbcClient jdbc) {
         this.housekeeping = housekeeping;

@@ -16,10 +16,10 @@ import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.StreamEntry;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
-import com.winemall.firstcome.postgres.Lots;
-import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
+import com.winemall.firstcome.postgres.LotRepository;
+import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.ScriptReply;
 import com.winemall.firstcome.redis.Watermarks;
@@ -71,13 +71,13 @@ public class AdmissionService {
     private static final Duration DELAY_MAX = Duration.ofMillis(100);
     private static final Executor VIRTUAL_THREADS = Thread::startVirtualThread;
 
-    private final Lots lots;
+    private final LotRepository lots;
     private final Watermarks watermarks;
     private final PoolScripts scripts;
     private final EntryWriter writer;
-    private final Lotteries lotteries;
-    private final JdbcPools pools;
-    private final JdbcAdmissions admissions;
+    private final LotteryRepository lotteries;
+    private final JdbcPoolRepository pools;
+    private final JdbcAdmissionRepository admissions;
     private final DirtyPools dirtyPools;
     private final IdGenerator ids;
     private final Duration timeout;
@@ -88,13 +88,13 @@ public class AdmissionService {
     private final Cache<UUID, Optional<AdmissionResult>> absentPools;
 
     AdmissionService(
-            Lots lots,
+            LotRepository lots,
             Watermarks watermarks,
             PoolScripts scripts,
             EntryWriter writer,
-            Lotteries lotteries,
-            JdbcPools pools,
-            JdbcAdmissions admissions,
+            LotteryRepository lotteries,
+            JdbcPoolRepository pools,
+            JdbcAdmissionRepository admissions,
             DirtyPools dirtyPools,
             IdGenerator ids,
             FirstComeLimits limits) {

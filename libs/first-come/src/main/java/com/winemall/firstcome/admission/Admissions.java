@@ -2,8 +2,8 @@ package com.winemall.firstcome.admission;
 
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.starter.database.commit.AfterCommit;
 import java.time.Clock;
 import java.util.Collection;
@@ -16,12 +16,12 @@ import java.util.UUID;
 /// in the transaction that makes the change. Redis is updated after the commit, exactly once.
 public class Admissions {
 
-    private final JdbcPools pools;
-    private final JdbcAdmissions admissions;
+    private final JdbcPoolRepository pools;
+    private final JdbcAdmissionRepository admissions;
     private final DirtyPools dirtyPools;
     private final Clock clock;
 
-    Admissions(JdbcPools pools, JdbcAdmissions admissions, DirtyPools dirtyPools, Clock clock) {
+    Admissions(JdbcPoolRepository pools, JdbcAdmissionRepository admissions, DirtyPools dirtyPools, Clock clock) {
         this.pools = pools;
         this.admissions = admissions;
         this.dirtyPools = dirtyPools;

@@ -11,9 +11,9 @@ import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.WaitlistPosition;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
-import com.winemall.firstcome.postgres.Lots;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
+import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.starter.Outage;
 import com.winemall.starter.database.commit.AfterCommit;
@@ -60,9 +60,9 @@ public class EntryWriter implements CommitOwner {
     private static final String STALE = "STALE";
     private static final String SOLD_OUT = "SOLD_OUT";
 
-    private final Lots lots;
-    private final JdbcPools pools;
-    private final JdbcAdmissions admissions;
+    private final LotRepository lots;
+    private final JdbcPoolRepository pools;
+    private final JdbcAdmissionRepository admissions;
     private final PoolScripts scripts;
     private final PoolOwner owner;
     private final Clock clock;
@@ -71,9 +71,9 @@ public class EntryWriter implements CommitOwner {
     private final GroupCommit<List<StreamEntry>, Map<String, String>> commits;
 
     EntryWriter(
-            Lots lots,
-            JdbcPools pools,
-            JdbcAdmissions admissions,
+            LotRepository lots,
+            JdbcPoolRepository pools,
+            JdbcAdmissionRepository admissions,
             PoolScripts scripts,
             PoolOwner owner,
             Clock clock,

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.PoolStatistics;
 import com.winemall.firstcome.pool.PoolStatistics.Second;
-import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
@@ -40,13 +40,13 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
     private static final int POOLS_CACHED_MAX = 1_000;
 
     private final PoolScripts scripts;
-    private final JdbcPools pools;
+    private final JdbcPoolRepository pools;
 
     /// What this instance has saved last.
     private final Cache<UUID, Set<CountPerSecond>> saved =
             Caffeine.newBuilder().maximumSize(POOLS_CACHED_MAX).expireAfterAccess(CACHED).build();
 
-    StatisticsRecorder(PoolScripts scripts, JdbcPools pools) {
+    StatisticsRecorder(PoolScripts scripts, JdbcPoolRepository pools) {
         this.scripts = scripts;
         this.pools = pools;
     }

@@ -5,9 +5,9 @@ import static com.winemall.firstcome.pool.Lottery.hash;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.Lots;
-import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.LotRepository;
+import com.winemall.firstcome.postgres.LotteryRepository;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,12 +28,12 @@ public class AdmissionLog {
 
     private static final int CHUNK = 1_000;
 
-    private final Lots lots;
-    private final JdbcAdmissions admissions;
-    private final Lotteries lotteries;
+    private final LotRepository lots;
+    private final JdbcAdmissionRepository admissions;
+    private final LotteryRepository lotteries;
     private final JsonMapper json;
 
-    AdmissionLog(Lots lots, JdbcAdmissions admissions, Lotteries lotteries, JsonMapper json) {
+    AdmissionLog(LotRepository lots, JdbcAdmissionRepository admissions, LotteryRepository lotteries, JsonMapper json) {
         this.lots = lots;
         this.lotteries = lotteries;
         this.admissions = admissions;

@@ -11,7 +11,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.Lot;
-import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.starter.secret.SecretSetting;
 import com.winemall.tokens.Es256;
@@ -41,7 +41,7 @@ public class AdmissionReceipts {
     private static final JOSEObjectType OF_LOT = new JOSEObjectType("lot-receipt+jwt");
     private static final JOSEObjectType OF_LIST = new JOSEObjectType("list-receipt+jwt");
 
-    private final Lotteries lotteries;
+    private final LotteryRepository lotteries;
     private final ECKey key;
     private final Es256.Signer places;
     private final Es256.Signer lots;
@@ -49,7 +49,7 @@ public class AdmissionReceipts {
 
     /// @throws InvalidSetting if the key is missing or invalid, or if it is the published key of
     ///   the local mall and this is another installation
-    AdmissionReceipts(FirstComeSettings settings, Lotteries lotteries, Environment environment) {
+    AdmissionReceipts(FirstComeSettings settings, LotteryRepository lotteries, Environment environment) {
         this.lotteries = lotteries;
         var text =
                 new String(

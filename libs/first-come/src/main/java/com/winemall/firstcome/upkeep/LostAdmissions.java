@@ -6,8 +6,8 @@ import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -29,15 +29,15 @@ public class LostAdmissions {
     private static final String LOST = "LOST";
     private static final Logger log = LoggerFactory.getLogger(LostAdmissions.class);
 
-    private final JdbcPools pools;
-    private final JdbcAdmissions admissions;
+    private final JdbcPoolRepository pools;
+    private final JdbcAdmissionRepository admissions;
     private final PoolScripts scripts;
     private final PoolOwner owner;
     private final Clock clock;
 
     LostAdmissions(
-            JdbcPools pools,
-            JdbcAdmissions admissions,
+            JdbcPoolRepository pools,
+            JdbcAdmissionRepository admissions,
             PoolScripts scripts,
             PoolOwner owner,
             Clock clock) {

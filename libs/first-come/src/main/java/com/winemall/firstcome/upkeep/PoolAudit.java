@@ -1,7 +1,7 @@
 package com.winemall.firstcome.upkeep;
 
 import com.winemall.firstcome.pool.ItemRow;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.redis.RedisPool;
 import java.util.UUID;
 
@@ -44,7 +44,7 @@ public record PoolAudit(UUID poolId, long quantity, long drift, Side redis, Side
                     epoch);
         }
 
-        static Side of(ItemRow item, int epoch, JdbcAdmissions.Sums sums) {
+        static Side of(ItemRow item, int epoch, JdbcAdmissionRepository.Sums sums) {
             long left = item.quantity() - sums.held() - sums.sold();
             return new Side(
                     item.isOver() ? 0 : left,

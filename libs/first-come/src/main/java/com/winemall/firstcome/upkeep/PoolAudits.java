@@ -4,8 +4,8 @@ import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.RedisPool;
 import java.util.List;
@@ -25,14 +25,14 @@ public class PoolAudits {
 
     private static final int READS_MAX = 10;
 
-    private final JdbcPools pools;
-    private final JdbcAdmissions admissions;
+    private final JdbcPoolRepository pools;
+    private final JdbcAdmissionRepository admissions;
     private final PoolScripts scripts;
     private final TransactionOperations transaction;
 
     PoolAudits(
-            JdbcPools pools,
-            JdbcAdmissions admissions,
+            JdbcPoolRepository pools,
+            JdbcAdmissionRepository admissions,
             PoolScripts scripts,
             TransactionOperations transaction) {
         this.pools = pools;
@@ -163,10 +163,10 @@ public class PoolAudits {
     }
 
     private static PoolAudit audit(
-            PoolRow pool, ItemRow item, Map<ItemKey, JdbcAdmissions.Sums> all, RedisPool inRedis) {
+            PoolRow pool, ItemRow item, Map<ItemKey, JdbcAdmissionRepository.Sums> all, RedisPool inRedis) {
         var sums =
                 all.getOrDefault(
-                        new ItemKey(pool.poolId(), item.position()), JdbcAdmissions.Sums.NONE);
+                        new ItemKey(pool.poolId(), item.position()), JdbcAdmissionRepository.Sums.NONE);
         var copy = inRedis.item(item.position());
         var database = PoolAudit.Side.of(item, pool.epoch(), sums);
         // A settled pool is not rebuilt, so its copy may be missing or behind after a failover.
@@ -185,7 +185,7 @@ public class PoolAudits {
     }
 
     /// The difference between the row in `pool_item` and its admissions.
-    private static long rowDrift(ItemRow item, JdbcAdmissions.Sums sums) {
+    private static long rowDrift(ItemRow item, JdbcAdmissionRepository.Sums sums) {
         return Math.abs(item.taken() - sums.held() - sums.sold());
     }
 }

@@ -9,9 +9,9 @@ import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.UnsyncedEnd;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
-import com.winemall.firstcome.postgres.Lots;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
+import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.RedisPool;
 import com.winemall.firstcome.redis.Watermarks;
@@ -39,10 +39,10 @@ public class PoolReconciler {
     /// The TTL of a settled pool in Redis.
     private static final Duration RETENTION = Duration.ofDays(7);
 
-    private final Lots lots;
+    private final LotRepository lots;
     private final Watermarks watermarks;
-    private final JdbcPools pools;
-    private final JdbcAdmissions admissions;
+    private final JdbcPoolRepository pools;
+    private final JdbcAdmissionRepository admissions;
     private final PoolScripts scripts;
     private final EntryWriter writer;
     private final LostAdmissions lostAdmissions;
@@ -52,10 +52,10 @@ public class PoolReconciler {
     private final TransactionOperations transaction;
 
     PoolReconciler(
-            Lots lots,
+            LotRepository lots,
             Watermarks watermarks,
-            JdbcPools pools,
-            JdbcAdmissions admissions,
+            JdbcPoolRepository pools,
+            JdbcAdmissionRepository admissions,
             PoolScripts scripts,
             EntryWriter writer,
             LostAdmissions lostAdmissions,

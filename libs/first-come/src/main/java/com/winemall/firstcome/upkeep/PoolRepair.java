@@ -6,7 +6,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
-import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.settings.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ public class PoolRepair implements Repair {
 
     private static final Messages TEXTS = Messages.named("pool-repair");
 
-    private final JdbcPools rows;
+    private final JdbcPoolRepository rows;
     private final Pools pools;
     private final PoolAudits audits;
     private final LostAdmissions lostAdmissions;
@@ -25,7 +25,7 @@ public class PoolRepair implements Repair {
     private final PoolOwner owner;
 
     PoolRepair(
-            JdbcPools rows,
+            JdbcPoolRepository rows,
             Pools pools,
             PoolAudits audits,
             LostAdmissions lostAdmissions,

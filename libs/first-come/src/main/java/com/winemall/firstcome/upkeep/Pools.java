@@ -7,9 +7,9 @@ import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.PoolView;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcAdmissions.Sums;
-import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository.Sums;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.upkeep.PoolAudit.Side;
 import com.winemall.starter.database.commit.AfterCommit;
@@ -37,16 +37,16 @@ public class Pools {
 
     private static final Logger log = LoggerFactory.getLogger(Pools.class);
 
-    private final JdbcPools rows;
-    private final JdbcAdmissions admissions;
+    private final JdbcPoolRepository rows;
+    private final JdbcAdmissionRepository admissions;
     private final PoolScripts scripts;
     private final PoolReconciler reconciler;
     private final DirtyPools dirtyPools;
     private final TransactionOperations transaction;
 
     Pools(
-            JdbcPools rows,
-            JdbcAdmissions admissions,
+            JdbcPoolRepository rows,
+            JdbcAdmissionRepository admissions,
             PoolScripts scripts,
             PoolReconciler reconciler,
             DirtyPools dirtyPools,

@@ -3,8 +3,8 @@ package com.winemall.firstcome.upkeep;
 import com.winemall.firstcome.admission.DirtyPools;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolRow;
-import com.winemall.firstcome.postgres.JdbcAdmissions;
-import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
+import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.starter.Worker;
 import java.time.Clock;
@@ -22,8 +22,8 @@ public class ReconcilerWorker extends Worker {
     private static final Logger log = LoggerFactory.getLogger(ReconcilerWorker.class);
 
     private final DirtyPools dirtyPools;
-    private final JdbcPools rows;
-    private final JdbcAdmissions admissions;
+    private final JdbcPoolRepository rows;
+    private final JdbcAdmissionRepository admissions;
     private final PoolScripts scripts;
     private final PoolReconciler reconciler;
     private final Pools pools;
@@ -33,8 +33,8 @@ public class ReconcilerWorker extends Worker {
 
     public ReconcilerWorker(
             DirtyPools dirtyPools,
-            JdbcPools rows,
-            JdbcAdmissions admissions,
+            JdbcPoolRepository rows,
+            JdbcAdmissionRepository admissions,
             PoolScripts scripts,
             PoolReconciler reconciler,
             Pools pools,

@@ -27,7 +27,7 @@ import org.springframework.kafka.core.KafkaAdmin.NewTopics;
 /// Runs a consumer for each [PollListener] bean.
 @AutoConfiguration(after = KafkaAutoConfiguration.class)
 @EnableConfigurationProperties(MessagingProperties.class)
-@Import({HandledOffsets.class, MessagePublisher.class, PollConsumers.class})
+@Import({HandledOffsetRepository.class, MessagePublisher.class, PollConsumers.class})
 public class MessagingAutoConfiguration {
 
     @Bean

@@ -36,7 +36,7 @@ public final class PollConsumers implements SmartLifecycle {
     private final List<PollConsumer<?>> consumers;
     private final List<ConcurrentMessageListenerContainer<String, byte[]>> containers;
     private final ConsumerGroupLeaver groups;
-    private final HandledOffsets handled;
+    private final HandledOffsetRepository handled;
     private final RefusedLogins refusedLogins;
 
     /// @throws IllegalStateException if two consumers have the same name, and so the same group
@@ -50,7 +50,7 @@ public final class PollConsumers implements SmartLifecycle {
             TransactionOperations transaction,
             MessagePublisher publisher,
             MessageTracing tracing,
-            HandledOffsets handled,
+            HandledOffsetRepository handled,
             MessagingProperties properties,
             MeterRegistry meters,
             Clock clock) {

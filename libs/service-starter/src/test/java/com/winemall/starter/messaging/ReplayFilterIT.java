@@ -29,7 +29,7 @@ class ReplayFilterIT {
     private static JdbcClient jdbc;
 
     private final Recording listener = new Recording(UUID.randomUUID().toString());
-    private final HandledOffsets offsets = new HandledOffsets(jdbc);
+    private final HandledOffsetRepository offsets = new HandledOffsetRepository(jdbc);
     private final ReplayFilter filter = new ReplayFilter(listener, offsets);
 
     @BeforeAll
@@ -96,7 +96,7 @@ class ReplayFilterIT {
 
     private ReplayFilter anotherInstance() {
         offsets.storeAdded();
-        return new ReplayFilter(listener, new HandledOffsets(jdbc));
+        return new ReplayFilter(listener, new HandledOffsetRepository(jdbc));
     }
 
     private static List<ConsumerRecord<String, byte[]>> records(

@@ -7,9 +7,9 @@ import com.winemall.orchestrator.saga.OperatorHandler;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
 import com.winemall.orchestrator.saga.SagaPhase;
-import com.winemall.orchestrator.saga.SagaQueries;
-import com.winemall.orchestrator.saga.SagaQueries.Entry;
-import com.winemall.orchestrator.saga.SagaQueries.Search;
+import com.winemall.orchestrator.saga.SagaQueryRepository;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Entry;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Search;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.orchestrator.saga.StuckReasons;
 import com.winemall.starter.web.Caller;
@@ -44,7 +44,7 @@ import org.springframework.web.bind.annotation.RestController;
 class SagaController {
 
     private final SagaFinder finder;
-    private final SagaQueries queries;
+    private final SagaQueryRepository queries;
     private final OperatorHandler handler;
     private final StuckReasons stuckReasons;
     private final EndedSagas endedSagas;
@@ -52,7 +52,7 @@ class SagaController {
 
     SagaController(
             SagaFinder finder,
-            SagaQueries queries,
+            SagaQueryRepository queries,
             OperatorHandler handler,
             StuckReasons stuckReasons,
             EndedSagas endedSagas,

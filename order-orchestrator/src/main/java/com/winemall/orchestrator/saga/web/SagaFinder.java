@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.orchestrator.saga.SagaQueries;
-import com.winemall.orchestrator.saga.SagaQueries.Entry;
+import com.winemall.orchestrator.saga.SagaQueryRepository;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Entry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,10 +20,10 @@ class SagaFinder {
     private static final Duration FIRST_DELAY = Duration.ofMillis(50);
     private static final int ATTEMPTS_MAX = 7;
 
-    private final SagaQueries queries;
+    private final SagaQueryRepository queries;
     private final Clock clock;
 
-    SagaFinder(SagaQueries queries, Clock clock) {
+    SagaFinder(SagaQueryRepository queries, Clock clock) {
         this.queries = queries;
         this.clock = clock;
     }

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.saga.web;
 
-import com.winemall.orchestrator.saga.SagaQueries.Group;
-import com.winemall.orchestrator.saga.SagaQueries.Minute;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Group;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Minute;
 import com.winemall.orchestrator.saga.SagaState;
 import java.util.EnumMap;
 import java.util.List;

@@ -16,7 +16,7 @@ import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Saga.Pending;
-import com.winemall.orchestrator.saga.SagaQueries;
+import com.winemall.orchestrator.saga.SagaQueryRepository;
 import com.winemall.orchestrator.saga.SagaState;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
@@ -62,7 +62,7 @@ record SagaView(
         @Nullable List<LogView> log) {
 
     static SagaView of(
-            SagaQueries.Entry entry,
+            SagaQueryRepository.Entry entry,
             @Nullable OrderReduced reduced,
             @Nullable String stuckReason,
             @Nullable List<LogEntry> log) {

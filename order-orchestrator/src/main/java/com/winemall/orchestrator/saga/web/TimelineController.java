@@ -2,7 +2,7 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.OrderId;
-import com.winemall.orchestrator.saga.SagaQueries;
+import com.winemall.orchestrator.saga.SagaQueryRepository;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
 import com.winemall.settings.ShopSettings;
@@ -29,10 +29,10 @@ import org.springframework.web.bind.annotation.RestController;
 class TimelineController {
 
     private final SagaFinder sagas;
-    private final SagaQueries queries;
+    private final SagaQueryRepository queries;
     private final CurrentSettings settings;
 
-    TimelineController(SagaFinder sagas, SagaQueries queries, CurrentSettings settings) {
+    TimelineController(SagaFinder sagas, SagaQueryRepository queries, CurrentSettings settings) {
         this.sagas = sagas;
         this.queries = queries;
         this.settings = settings;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.saga.SagaPhase;
-import com.winemall.orchestrator.saga.SagaQueries.Search;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Search;
 import com.winemall.orchestrator.saga.SagaTimes;
 import com.winemall.test.TestClock;
 import java.util.function.Consumer;
@@ -63,13 +63,13 @@ class LiveQueriesIT {
     }
 
     /// Uses a new repository, whose caches are empty.
-    private long rowsReadBy(Consumer<JdbcSagaQueries> reader) {
+    private long rowsReadBy(Consumer<JdbcSagaQueryRepository> reader) {
         var read =
                 jdbc.sql(
                                 "select seq_tup_read + idx_tup_fetch from pg_stat_xact_user_tables where relid = 'saga'::regclass")
                         .query(Long.class);
         long before = read.single();
-        reader.accept(new JdbcSagaQueries(jdbc, json, times));
+        reader.accept(new JdbcSagaQueryRepository(jdbc, json, times));
         return read.single() - before;
     }
 

@@ -58,7 +58,7 @@ import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.SagaHandler;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
-import com.winemall.orchestrator.saga.SagaQueries;
+import com.winemall.orchestrator.saga.SagaQueryRepository;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.test.TestClock;
@@ -114,9 +114,9 @@ class TimelineIT {
     private final TestClock clock;
     private final RestTestClient http;
     private final OtherServices mall;
-    private final SagaQueries queries;
+    private final SagaQueryRepository queries;
 
-    TimelineIT(TestClock clock, SagaQueries queries, @LocalServerPort int port) {
+    TimelineIT(TestClock clock, SagaQueryRepository queries, @LocalServerPort int port) {
         this.clock = clock;
         this.queries = queries;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();

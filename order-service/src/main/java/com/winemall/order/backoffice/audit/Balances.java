@@ -6,8 +6,8 @@ import com.winemall.audit.AuditQueries;
 import com.winemall.audit.ComputedFacts;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.statement.Booking;
-import com.winemall.order.backoffice.statement.MoneyMovements;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.billing.AmountOwed;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.PaymentMode;
@@ -58,8 +58,8 @@ class Balances implements ComputedFacts {
             """;
 
     private final AuditQueries queries;
-    private final Orders orders;
-    private final MoneyMovements movements;
+    private final OrderRepository orders;
+    private final MoneyMovementRepository movements;
     private final Supplier<PaymentMode> mode;
 
     /// All statements of a page see the same moment, so a refund counts exactly once.
@@ -67,8 +67,8 @@ class Balances implements ComputedFacts {
 
     Balances(
             AuditQueries queries,
-            Orders orders,
-            MoneyMovements movements,
+            OrderRepository orders,
+            MoneyMovementRepository movements,
             Supplier<PaymentMode> mode,
             PlatformTransactionManager transactions) {
         this.queries = queries;

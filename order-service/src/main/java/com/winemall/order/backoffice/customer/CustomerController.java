@@ -21,11 +21,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/customers")
 class CustomerController {
 
-    private final Recipients recipients;
-    private final Participations participations;
+    private final RecipientRepository recipients;
+    private final ParticipationRepository participations;
     private final Members members;
 
-    CustomerController(Recipients recipients, Participations participations, Members members) {
+    CustomerController(RecipientRepository recipients, ParticipationRepository participations, Members members) {
         this.recipients = recipients;
         this.participations = participations;
         this.members = members;
@@ -46,7 +46,7 @@ class CustomerController {
         var found = recipients.matching(words.q());
         var accounts =
                 members.byId(
-                        found.stream().map(Recipients.Recipient::customerId).toList(),
+                        found.stream().map(RecipientRepository.Recipient::customerId).toList(),
                         request.getHeader(HttpHeaders.AUTHORIZATION));
         return found.stream()
                 .flatMap(it ->

@@ -1,8 +1,8 @@
 package com.winemall.order.backoffice.customer;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.Buyers;
-import com.winemall.order.orders.Buyers.Buyer;
+import com.winemall.order.orders.BuyerRepository;
+import com.winemall.order.orders.BuyerRepository.Buyer;
 import com.winemall.order.shop.MemberDirectory;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.web.PageOf;
@@ -30,9 +30,9 @@ import org.springframework.web.bind.annotation.RestController;
 class CustomerDirectoryController {
 
     private final MemberDirectory directory;
-    private final Buyers buyers;
+    private final BuyerRepository buyers;
 
-    CustomerDirectoryController(MemberDirectory directory, Buyers buyers) {
+    CustomerDirectoryController(MemberDirectory directory, BuyerRepository buyers) {
         this.directory = directory;
         this.buyers = buyers;
     }

@@ -2,8 +2,8 @@ package com.winemall.order.backoffice.exports;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderList;
-import com.winemall.order.orders.OrderList.Search;
+import com.winemall.order.orders.OrderListRepository;
+import com.winemall.order.orders.OrderListRepository.Search;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.spreadsheets.CsvWriter;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The orders that a file is to have. They are read in batches, so that no database connection
 /// waits for a slow download.
-record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
+record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId after) {
 
     static final int BATCH = 1_000;
 

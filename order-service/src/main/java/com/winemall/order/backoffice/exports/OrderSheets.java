@@ -42,7 +42,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.statement.IncludedVat;
 import com.winemall.order.backoffice.workbooks.ColumnHeading;
 import com.winemall.order.backoffice.workbooks.StaffWorkbook;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.LineItem;
@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes orders for people: a sheet with a row for each order, which is also the packing list, and
 /// a sheet with a row for each line. The amounts are what the orders cost now, after adjustments.
-record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
+record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook file) {
 
     private static final List<ColumnHeading> OF_ORDERS =
             List.of(

@@ -2,9 +2,9 @@ package com.winemall.order.backoffice.exports;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.workbooks.Workbooks;
-import com.winemall.order.orders.OrderList;
-import com.winemall.order.orders.OrderList.Search;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderListRepository;
+import com.winemall.order.orders.OrderListRepository.Search;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.settings.CurrentSettings;
@@ -39,13 +39,13 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @RequestMapping(path = "/api/orders", params = "scope=all")
 class StaffOrderController {
 
-    private final OrderList list;
-    private final Orders orders;
+    private final OrderListRepository list;
+    private final OrderRepository orders;
     private final Workbooks workbooks;
     private final CurrentSettings settings;
 
     StaffOrderController(
-            OrderList list, Orders orders, Workbooks workbooks, CurrentSettings settings) {
+            OrderListRepository list, OrderRepository orders, Workbooks workbooks, CurrentSettings settings) {
         this.list = list;
         this.orders = orders;
         this.workbooks = workbooks;

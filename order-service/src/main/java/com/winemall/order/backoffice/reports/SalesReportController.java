@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.reports;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.order.backoffice.statement.MoneyMovements;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.backoffice.workbooks.Workbooks;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.DateRange;
@@ -31,13 +31,13 @@ class SalesReportController {
 
     private static final String PATH = "/api/reports/sales";
 
-    private final MoneyMovements movements;
+    private final MoneyMovementRepository movements;
     private final SalesReports reports;
     private final Workbooks workbooks;
     private final CurrentSettings settings;
 
     SalesReportController(
-            MoneyMovements movements,
+            MoneyMovementRepository movements,
             SalesReports reports,
             Workbooks workbooks,
             CurrentSettings settings) {

@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.reports;
 
-import com.winemall.order.backoffice.statement.MoneyMovements;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository;
 import com.winemall.order.backoffice.workbooks.Workbooks;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.DateRange;
@@ -24,13 +24,13 @@ class VatReportController {
 
     private static final String PATH = "/api/reports/vat";
 
-    private final MoneyMovements movements;
+    private final MoneyMovementRepository movements;
     private final VatReports reports;
     private final Workbooks workbooks;
     private final CurrentSettings settings;
 
     VatReportController(
-            MoneyMovements movements,
+            MoneyMovementRepository movements,
             VatReports reports,
             Workbooks workbooks,
             CurrentSettings settings) {

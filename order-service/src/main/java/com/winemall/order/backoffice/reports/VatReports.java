@@ -32,11 +32,11 @@ class VatReports {
                     .thenComparing(VatAtRate::export)
                     .thenComparing(VatAtRate::vatPercent, nullsLast(naturalOrder()));
 
-    private final ShippedBottles shipped;
+    private final ShippedBottleRepository shipped;
     private final BottleSizes sizes;
     private final CurrentSettings settings;
 
-    VatReports(ShippedBottles shipped, BottleSizes sizes, CurrentSettings settings) {
+    VatReports(ShippedBottleRepository shipped, BottleSizes sizes, CurrentSettings settings) {
         this.shipped = shipped;
         this.sizes = sizes;
         this.settings = settings;
@@ -84,7 +84,7 @@ class VatReports {
 
     private List<WineShipments> wines(DateRange days, String home) {
         var rows = shipped.on(days, home);
-        var bottleMl = sizes.of(rows.stream().map(ShippedBottles.Row::wine).toList());
+        var bottleMl = sizes.of(rows.stream().map(ShippedBottleRepository.Row::wine).toList());
         return rows.stream()
                 .map(it ->
                         new WineShipments(

@@ -20,11 +20,11 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @RestController
 class StatementController {
 
-    private final MoneyMovements movements;
+    private final MoneyMovementRepository movements;
     private final Workbooks workbooks;
     private final CurrentSettings settings;
 
-    StatementController(MoneyMovements movements, Workbooks workbooks, CurrentSettings settings) {
+    StatementController(MoneyMovementRepository movements, Workbooks workbooks, CurrentSettings settings) {
         this.movements = movements;
         this.workbooks = workbooks;
         this.settings = settings;

@@ -2,8 +2,8 @@ package com.winemall.order.backoffice.stock;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import com.winemall.order.orders.OrderTable;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderChildRepository;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.DepartedUnits;
 import com.winemall.starter.clients.api.DepartureLookupApi;
@@ -17,12 +17,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class DepartureLookupController implements DepartureLookupApi {
 
-    private final Orders orders;
-    private final OrderTable<Adjustment> adjustments;
+    private final OrderRepository orders;
+    private final OrderChildRepository<Adjustment> adjustments;
     private final DepartureRepository repository;
 
     DepartureLookupController(
-            Orders orders, OrderTable<Adjustment> adjustments, DepartureRepository repository) {
+            OrderRepository orders, OrderChildRepository<Adjustment> adjustments, DepartureRepository repository) {
         this.orders = orders;
         this.adjustments = adjustments;
         this.repository = repository;

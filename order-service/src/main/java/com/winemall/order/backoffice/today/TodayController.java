@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.today;
 
-import com.winemall.order.backoffice.statement.MoneyMovements;
-import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository.Sales;
 import com.winemall.order.backoffice.today.WorkloadRepository.PaidOrders;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.DateRange;
@@ -15,13 +15,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class TodayController {
 
-    private final MoneyMovements money;
+    private final MoneyMovementRepository money;
     private final WorkloadRepository workload;
     private final CurrentSettings settings;
     private final Clock clock;
 
     TodayController(
-            MoneyMovements money,
+            MoneyMovementRepository money,
             WorkloadRepository workload,
             CurrentSettings settings,
             Clock clock) {

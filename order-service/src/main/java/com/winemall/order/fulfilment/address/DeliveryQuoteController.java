@@ -2,7 +2,7 @@ package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.DeliveryRate;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.rules.FulfilmentRules;
 import com.winemall.order.orders.core.rules.OrderSettings;
@@ -32,10 +32,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class DeliveryQuoteController {
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final Supplier<OrderSettings> settings;
 
-    DeliveryQuoteController(Orders orders, Supplier<OrderSettings> settings) {
+    DeliveryQuoteController(OrderRepository orders, Supplier<OrderSettings> settings) {
         this.orders = orders;
         this.settings = settings;
     }

@@ -2,7 +2,7 @@ package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,10 +19,10 @@ class EarlierAddresses {
 
     private static final int MAX = 10;
 
-    private final Orders orders;
-    private final ForgottenAddresses forgotten;
+    private final OrderRepository orders;
+    private final ForgottenAddressRepository forgotten;
 
-    EarlierAddresses(Orders orders, ForgottenAddresses forgotten) {
+    EarlierAddresses(OrderRepository orders, ForgottenAddressRepository forgotten) {
         this.orders = orders;
         this.forgotten = forgotten;
     }

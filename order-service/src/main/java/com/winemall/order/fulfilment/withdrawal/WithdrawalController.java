@@ -4,9 +4,9 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.ShopCalendar;
-import com.winemall.order.orders.Withdrawals;
+import com.winemall.order.orders.WithdrawalRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.orders.core.refunds.Withdrawal.Status;
@@ -62,15 +62,15 @@ class WithdrawalController {
             new Problem("NOT_WITHDRAWABLE", 409, "The wine cannot be given back");
 
     private final OrderBatches batches;
-    private final Withdrawals withdrawals;
-    private final Orders orders;
+    private final WithdrawalRepository withdrawals;
+    private final OrderRepository orders;
     private final CurrentSettings settings;
     private final ShopCalendar calendar;
 
     WithdrawalController(
             OrderBatches batches,
-            Withdrawals withdrawals,
-            Orders orders,
+            WithdrawalRepository withdrawals,
+            OrderRepository orders,
             CurrentSettings settings,
             ShopCalendar calendar) {
         this.batches = batches;

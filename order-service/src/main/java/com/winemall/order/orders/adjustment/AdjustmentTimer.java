@@ -9,11 +9,11 @@ import org.springframework.stereotype.Component;
 @Component
 class AdjustmentTimer implements PollingJob {
 
-    private final Adjustments adjustments;
+    private final AdjustmentRepository adjustments;
     private final OrderBatches batches;
     private final Clock clock;
 
-    AdjustmentTimer(Adjustments adjustments, OrderBatches batches, Clock clock) {
+    AdjustmentTimer(AdjustmentRepository adjustments, OrderBatches batches, Clock clock) {
         this.adjustments = adjustments;
         this.batches = batches;
         this.clock = clock;

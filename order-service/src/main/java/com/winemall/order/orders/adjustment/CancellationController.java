@@ -3,7 +3,7 @@ package com.winemall.order.orders.adjustment;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.CancelOrderHandler;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -48,13 +48,13 @@ class CancellationController {
 
     private final CancelOrderHandler cancelling;
     private final OrderBatches batches;
-    private final Orders orders;
+    private final OrderRepository orders;
     private final Idempotency idempotency;
 
     CancellationController(
             CancelOrderHandler cancelling,
             OrderBatches batches,
-            Orders orders,
+            OrderRepository orders,
             Idempotency idempotency) {
         this.cancelling = cancelling;
         this.batches = batches;

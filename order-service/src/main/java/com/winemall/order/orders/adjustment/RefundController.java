@@ -4,8 +4,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.Refunds;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.billing.Adjustment;
@@ -58,16 +58,16 @@ class RefundController {
             new Problem("REFUND_TOO_LARGE", 422, "The refund is more than what is left");
 
     private final OrderBatches batches;
-    private final Adjustments adjustments;
-    private final Refunds refunds;
-    private final Orders orders;
+    private final AdjustmentRepository adjustments;
+    private final RefundRepository refunds;
+    private final OrderRepository orders;
     private final Idempotency idempotency;
 
     RefundController(
             OrderBatches batches,
-            Adjustments adjustments,
-            Refunds refunds,
-            Orders orders,
+            AdjustmentRepository adjustments,
+            RefundRepository refunds,
+            OrderRepository orders,
             Idempotency idempotency) {
         this.batches = batches;
         this.adjustments = adjustments;

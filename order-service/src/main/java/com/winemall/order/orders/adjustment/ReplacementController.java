@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.ReplacementRules.Outcome;
 import com.winemall.order.orders.web.OrderProblem;
@@ -51,11 +51,11 @@ class ReplacementController {
 
     private final UnclaimedStock stock;
     private final OrderBatches batches;
-    private final Orders orders;
+    private final OrderRepository orders;
     private final Idempotency idempotency;
 
     ReplacementController(
-            UnclaimedStock stock, OrderBatches batches, Orders orders, Idempotency idempotency) {
+            UnclaimedStock stock, OrderBatches batches, OrderRepository orders, Idempotency idempotency) {
         this.stock = stock;
         this.batches = batches;
         this.orders = orders;

@@ -1,10 +1,10 @@
 package com.winemall.order.orders.changes;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderTable;
-import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.Payments;
-import com.winemall.order.orders.Refunds;
+import com.winemall.order.orders.OrderChildRepository;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.PaymentRepository;
+import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.adjustment.RefundView;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.payments.Payment;
@@ -39,19 +39,19 @@ class ChangedOrderController {
     private static final Problem CURSOR_INVALIDATED =
             new Problem("CURSOR_INVALIDATED", 410, "The cursor is no longer valid");
 
-    private final ChangeNumbers numbers;
-    private final Orders orders;
-    private final Payments payments;
-    private final Refunds refunds;
-    private final OrderTable<Adjustment> adjustments;
+    private final ChangeNumberRepository numbers;
+    private final OrderRepository orders;
+    private final PaymentRepository payments;
+    private final RefundRepository refunds;
+    private final OrderChildRepository<Adjustment> adjustments;
     private final DataLosses dataLosses;
 
     ChangedOrderController(
-            ChangeNumbers numbers,
-            Orders orders,
-            Payments payments,
-            Refunds refunds,
-            OrderTable<Adjustment> adjustments,
+            ChangeNumberRepository numbers,
+            OrderRepository orders,
+            PaymentRepository payments,
+            RefundRepository refunds,
+            OrderChildRepository<Adjustment> adjustments,
             DataLosses dataLosses) {
         this.numbers = numbers;
         this.orders = orders;
@@ -89,7 +89,7 @@ class ChangedOrderController {
         var changes = numbers.after(from.number(), size);
         var changed =
                 load(
-                        changes.stream().map(ChangeNumbers.Change::orderId).distinct().toList(),
+                        changes.stream().map(ChangeNumberRepository.Change::orderId).distinct().toList(),
                         caller);
         // The check comes last, so that it also covers a failover during the reading.
         requireValid(from);

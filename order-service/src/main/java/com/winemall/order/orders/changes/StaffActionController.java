@@ -12,9 +12,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class StaffActionController {
 
-    private final StaffActions actions;
+    private final StaffActionRepository actions;
 
-    StaffActionController(StaffActions actions) {
+    StaffActionController(StaffActionRepository actions) {
         this.actions = actions;
     }
 

@@ -4,9 +4,9 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.OrderTable;
+import com.winemall.order.orders.OrderChildRepository;
 import com.winemall.order.orders.OrderWatchers;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PaymentExtension;
@@ -22,16 +22,16 @@ import org.springframework.stereotype.Component;
 @Component
 class ExtendPaymentHandler {
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
-    private final OrderTable<PaymentExtension> extensions;
+    private final OrderChildRepository<PaymentExtension> extensions;
     private final OrderWatchers watchers;
     private final AnswerTimeouts timeouts;
 
     ExtendPaymentHandler(
-            Orders orders,
+            OrderRepository orders,
             OrderBatches batches,
-            OrderTable<PaymentExtension> extensions,
+            OrderChildRepository<PaymentExtension> extensions,
             OrderWatchers watchers,
             AnswerTimeouts timeouts) {
         this.orders = orders;

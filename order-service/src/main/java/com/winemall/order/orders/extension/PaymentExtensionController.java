@@ -3,7 +3,7 @@ package com.winemall.order.orders.extension;
 import static com.winemall.order.orders.web.OrderProblem.refused;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.LongHolds;
@@ -32,10 +32,10 @@ import org.springframework.web.bind.annotation.RestController;
 class PaymentExtensionController {
 
     private final ExtendPaymentHandler extending;
-    private final Orders orders;
+    private final OrderRepository orders;
     private final LongHolds longHolds;
 
-    PaymentExtensionController(ExtendPaymentHandler extending, Orders orders, LongHolds longHolds) {
+    PaymentExtensionController(ExtendPaymentHandler extending, OrderRepository orders, LongHolds longHolds) {
         this.extending = extending;
         this.orders = orders;
         this.longHolds = longHolds;

@@ -17,9 +17,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class FormerContactController {
 
-    private final FormerContacts contacts;
+    private final FormerContactRepository contacts;
 
-    FormerContactController(FormerContacts contacts) {
+    FormerContactController(FormerContactRepository contacts) {
         this.contacts = contacts;
     }
 

@@ -9,7 +9,7 @@ import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.RaisedLimits;
+import com.winemall.order.orders.RaisedLimitRepository;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.settings.RetentionPeriods;
 import com.winemall.starter.database.PersonalDataEraser;
@@ -68,8 +68,8 @@ class FormerCustomers {
     private final JdbcClient jdbc;
     private final OrderBatches batches;
     private final AccountDeletions deletions;
-    private final FormerContacts contacts;
-    private final RaisedLimits limits;
+    private final FormerContactRepository contacts;
+    private final RaisedLimitRepository limits;
     private final PersonalDataEraser eraser;
     private final RetentionPeriods retention;
     private final Clock clock;
@@ -78,8 +78,8 @@ class FormerCustomers {
             JdbcClient jdbc,
             OrderBatches batches,
             AccountDeletions deletions,
-            FormerContacts contacts,
-            RaisedLimits limits,
+            FormerContactRepository contacts,
+            RaisedLimitRepository limits,
             PersonalDataEraser eraser,
             RetentionPeriods retention,
             Clock clock) {

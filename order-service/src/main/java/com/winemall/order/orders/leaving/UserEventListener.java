@@ -16,10 +16,10 @@ class UserEventListener extends BatchListener<UserEvent> {
     /// The consumer group and the topic of dead letters have had this name since version 1.0.0.
     private static final String NAME = "leaving";
 
-    private final AccountBlocks blocks;
+    private final AccountBlockRepository blocks;
     private final FormerCustomers formerCustomers;
 
-    UserEventListener(AccountBlocks blocks, FormerCustomers formerCustomers) {
+    UserEventListener(AccountBlockRepository blocks, FormerCustomers formerCustomers) {
         super(Topics.USER_EVENTS, NAME);
         this.blocks = blocks;
         this.formerCustomers = formerCustomers;

@@ -12,7 +12,7 @@ class PackSizeRepair {
 
     /// The one missing item is `PACK_SIZE` and the number of bottles.
     @Bean
-    Resync correctPackSize(PackSizeReadModel readModel, TransactionOperations transaction) {
+    Resync correctPackSize(JdbcPackSizeRepository readModel, TransactionOperations transaction) {
         return new Resync(
                 "pack-size",
                 gap -> {

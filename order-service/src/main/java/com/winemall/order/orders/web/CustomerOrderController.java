@@ -2,7 +2,7 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.shop.Members;
@@ -39,14 +39,14 @@ import org.springframework.web.bind.annotation.RestController;
 class CustomerOrderController {
 
     private final NewOrders newOrders;
-    private final Orders orders;
+    private final OrderRepository orders;
     private final Members members;
     private final SeparationOfDuties duties;
     private final AgeCheck age;
 
     CustomerOrderController(
             NewOrders newOrders,
-            Orders orders,
+            OrderRepository orders,
             Members members,
             SeparationOfDuties duties,
             AgeCheck age) {

@@ -6,7 +6,7 @@ import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderLimits;
 import com.winemall.order.orders.OrderWatchers;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PayerListener;
 import com.winemall.order.orders.PickupCodes;
 import com.winemall.order.orders.core.order.Order;
@@ -46,7 +46,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "DirectPayment")
 class OfflinePaymentController {
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
     private final OrderWatchers watchers;
     private final AnswerTimeouts timeouts;
@@ -60,7 +60,7 @@ class OfflinePaymentController {
     private final Supplier<OrderSettings> settings;
 
     OfflinePaymentController(
-            Orders orders,
+            OrderRepository orders,
             OrderBatches batches,
             OrderWatchers watchers,
             AnswerTimeouts timeouts,

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.web.Caller;
 import java.util.UUID;
@@ -13,14 +13,14 @@ public final class OrderAccess {
     private OrderAccess() {}
 
     /// Returns the order if the caller is its customer.
-    public static Order asCustomer(Orders orders, Caller caller, UUID id) {
+    public static Order asCustomer(OrderRepository orders, Caller caller, UUID id) {
         return orders.find(new OrderId(id))
                 .filter(order -> order.customerId().equals(caller.id()))
                 .orElseThrow(() -> OrderProblem.notFound(id));
     }
 
     /// Returns the order if the caller is its customer or a member of staff.
-    public static Order asCustomerOrStaff(Orders orders, Caller caller, UUID id) {
+    public static Order asCustomerOrStaff(OrderRepository orders, Caller caller, UUID id) {
         return orders.find(new OrderId(id))
                 .filter(order -> caller.isStaff() || order.customerId().equals(caller.id()))
                 .orElseThrow(() -> OrderProblem.notFound(id));

@@ -3,7 +3,7 @@ package com.winemall.order.orders.web;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.OrderWatchers;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.shop.OpeningGate;
@@ -43,11 +43,11 @@ class OrderController {
 
     private final NewOrders newOrders;
     private final OpeningGate opening;
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderWatchers watchers;
 
     OrderController(
-            NewOrders newOrders, OpeningGate opening, Orders orders, OrderWatchers watchers) {
+            NewOrders newOrders, OpeningGate opening, OrderRepository orders, OrderWatchers watchers) {
         this.newOrders = newOrders;
         this.opening = opening;
         this.orders = orders;

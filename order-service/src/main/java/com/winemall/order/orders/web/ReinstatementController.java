@@ -3,10 +3,10 @@ package com.winemall.order.orders.web;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.AnswerTimeouts;
-import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderWatchers;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -44,23 +44,23 @@ class ReinstatementController {
     private static final Problem NO_STOCK_TO_REINSTATE =
             new Problem("NO_STOCK_TO_REINSTATE", 409, "Too few bottles are free for the order");
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
     private final OrderWatchers watchers;
     private final AnswerTimeouts timeouts;
     private final UnclaimedStock stock;
-    private final Buyers buyers;
+    private final BuyerRepository buyers;
     private final DataLossGate dataLossGate;
     private final CurrentSettings shop;
     private final Clock clock;
 
     ReinstatementController(
-            Orders orders,
+            OrderRepository orders,
             OrderBatches batches,
             OrderWatchers watchers,
             AnswerTimeouts timeouts,
             UnclaimedStock stock,
-            Buyers buyers,
+            BuyerRepository buyers,
             DataLossGate dataLossGate,
             CurrentSettings shop,
             Clock clock) {

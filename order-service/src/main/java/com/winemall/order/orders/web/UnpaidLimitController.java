@@ -2,8 +2,8 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.OrderLimits;
-import com.winemall.order.orders.RaisedLimits;
-import com.winemall.order.orders.RaisedLimits.RaisedLimit;
+import com.winemall.order.orders.RaisedLimitRepository;
+import com.winemall.order.orders.RaisedLimitRepository.RaisedLimit;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
@@ -40,12 +40,12 @@ class UnpaidLimitController {
 
     private static final Logger log = LoggerFactory.getLogger(UnpaidLimitController.class);
 
-    private final RaisedLimits raised;
+    private final RaisedLimitRepository raised;
     private final OrderLimits limits;
     private final Members members;
     private final Clock clock;
 
-    UnpaidLimitController(RaisedLimits raised, OrderLimits limits, Members members, Clock clock) {
+    UnpaidLimitController(RaisedLimitRepository raised, OrderLimits limits, Members members, Clock clock) {
         this.raised = raised;
         this.limits = limits;
         this.members = members;

@@ -1,7 +1,7 @@
 package com.winemall.order.payments.dispute;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Disputes;
+import com.winemall.order.orders.DisputeRepository;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.PaymentRefunds;
@@ -33,11 +33,11 @@ class DisputeController {
     private static final Problem NOT_DISPUTED =
             new Problem("NOT_DISPUTED", 409, "The order has no open dispute");
 
-    private final Disputes disputes;
+    private final DisputeRepository disputes;
     private final OrderBatches batches;
     private final PaymentRefunds refunds;
 
-    DisputeController(Disputes disputes, OrderBatches batches, PaymentRefunds refunds) {
+    DisputeController(DisputeRepository disputes, OrderBatches batches, PaymentRefunds refunds) {
         this.disputes = disputes;
         this.batches = batches;
         this.refunds = refunds;
@@ -53,7 +53,7 @@ class DisputeController {
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/payments/disputes")
-    PageOf<Disputes.OfOrder> list(
+    PageOf<DisputeRepository.OfOrder> list(
             @RequestParam(required = false) @Nullable UUID orderId, @Valid Paging paging) {
         paging.refuseAfter();
         return PageOf.of(

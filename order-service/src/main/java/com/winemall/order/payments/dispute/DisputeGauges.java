@@ -1,6 +1,6 @@
 package com.winemall.order.payments.dispute;
 
-import com.winemall.order.orders.Disputes;
+import com.winemall.order.orders.DisputeRepository;
 import com.winemall.starter.jobs.PolledGauges;
 import org.springframework.stereotype.Component;
 
@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 @Component
 class DisputeGauges {
 
-    DisputeGauges(Disputes disputes, PolledGauges gauges) {
+    DisputeGauges(DisputeRepository disputes, PolledGauges gauges) {
         gauges.count(
                 "winemall.payment.disputes",
                 "disputes that are not decided",

@@ -1,7 +1,7 @@
 package com.winemall.order.payments.dispute;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Disputes;
+import com.winemall.order.orders.DisputeRepository;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.refunds.OrderDispute;
@@ -13,10 +13,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class DisputeHandler {
 
-    private final Disputes disputes;
+    private final DisputeRepository disputes;
     private final OrderBatches batches;
 
-    DisputeHandler(Disputes disputes, OrderBatches batches) {
+    DisputeHandler(DisputeRepository disputes, OrderBatches batches) {
         this.disputes = disputes;
         this.batches = batches;
     }

@@ -7,7 +7,7 @@ import org.springframework.stereotype.Component;
 @Component
 class DifferenceGauges {
 
-    DifferenceGauges(PaymentDifferences differences, PolledGauges gauges) {
+    DifferenceGauges(PaymentDifferenceRepository differences, PolledGauges gauges) {
         gauges.count(
                 "winemall.payment.differences",
                 "differences from the provider's ledger that are neither settled nor acknowledged",

@@ -3,7 +3,7 @@ package com.winemall.order.payments.reconciliation;
 import com.winemall.audit.order.Doubts;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.payments.PaymentRefunds;
 import com.winemall.order.shop.ShippingStop;
 import java.util.HashSet;
@@ -17,16 +17,16 @@ import org.springframework.transaction.annotation.Transactional;
 class OrdersInDoubt {
 
     private final ShippingStop shippingStop;
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
-    private final PaymentDifferences differences;
+    private final PaymentDifferenceRepository differences;
     private final PaymentRefunds refunds;
 
     OrdersInDoubt(
             ShippingStop shippingStop,
-            Orders orders,
+            OrderRepository orders,
             OrderBatches batches,
-            PaymentDifferences differences,
+            PaymentDifferenceRepository differences,
             PaymentRefunds refunds) {
         this.shippingStop = shippingStop;
         this.orders = orders;

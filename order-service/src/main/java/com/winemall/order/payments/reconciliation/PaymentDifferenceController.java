@@ -1,6 +1,6 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.winemall.order.payments.reconciliation.PaymentDifferences.Listed;
+import com.winemall.order.payments.reconciliation.PaymentDifferenceRepository.Listed;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
@@ -12,9 +12,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class PaymentDifferenceController {
 
-    private final PaymentDifferences differences;
+    private final PaymentDifferenceRepository differences;
 
-    PaymentDifferenceController(PaymentDifferences differences) {
+    PaymentDifferenceController(PaymentDifferenceRepository differences) {
         this.differences = differences;
     }
 

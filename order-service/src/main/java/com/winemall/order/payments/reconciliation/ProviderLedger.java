@@ -5,9 +5,9 @@ import com.winemall.audit.Check;
 import com.winemall.audit.Comparison;
 import com.winemall.audit.Violation;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.Payments;
-import com.winemall.order.orders.Refunds;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.PaymentRepository;
+import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.provider.Charge;
@@ -69,12 +69,12 @@ class ProviderLedger implements Comparison {
                     Comparator.comparing(LedgerEntry::money)
                             .thenComparingLong(LedgerEntry::refunded));
 
-    private final Orders orders;
-    private final LostPeriods lostPeriods;
+    private final OrderRepository orders;
+    private final LostPeriodRepository lostPeriods;
     private final PaymentProvider provider;
-    private final Payments payments;
-    private final Refunds refunds;
-    private final PaymentDifferences differences;
+    private final PaymentRepository payments;
+    private final RefundRepository refunds;
+    private final PaymentDifferenceRepository differences;
     private final OrdersInDoubt inDoubt;
     private final DisputeHandler disputes;
     private final Supplier<PaymentMode> mode;
@@ -82,12 +82,12 @@ class ProviderLedger implements Comparison {
     private final Clock clock;
 
     ProviderLedger(
-            Orders orders,
-            LostPeriods lostPeriods,
+            OrderRepository orders,
+            LostPeriodRepository lostPeriods,
             PaymentProvider provider,
-            Payments payments,
-            Refunds refunds,
-            PaymentDifferences differences,
+            PaymentRepository payments,
+            RefundRepository refunds,
+            PaymentDifferenceRepository differences,
             OrdersInDoubt inDoubt,
             DisputeHandler disputes,
             Supplier<PaymentMode> mode,

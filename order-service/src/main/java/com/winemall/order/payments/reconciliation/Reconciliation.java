@@ -23,17 +23,17 @@ public class Reconciliation {
 
     private static final Logger log = LoggerFactory.getLogger(Reconciliation.class);
 
-    private final LostPeriods lostPeriods;
+    private final LostPeriodRepository lostPeriods;
     private final ProviderLedger ledger;
-    private final PaymentDifferences differences;
+    private final PaymentDifferenceRepository differences;
     private final ReconciliationSettings settings;
     private final CronExpression schedule;
     private final Clock clock;
 
     Reconciliation(
-            LostPeriods lostPeriods,
+            LostPeriodRepository lostPeriods,
             ProviderLedger ledger,
-            PaymentDifferences differences,
+            PaymentDifferenceRepository differences,
             ReconciliationSettings settings,
             Clock clock) {
         this.lostPeriods = lostPeriods;

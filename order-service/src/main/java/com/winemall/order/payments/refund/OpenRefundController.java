@@ -1,6 +1,6 @@
 package com.winemall.order.payments.refund;
 
-import com.winemall.order.orders.Refunds;
+import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.starter.web.Caller;
@@ -35,10 +35,10 @@ class OpenRefundController {
     private static final Problem REFUND_NOT_FAILED =
             new Problem("REFUND_NOT_FAILED", 409, "The refund has not failed");
 
-    private final Refunds refunds;
+    private final RefundRepository refunds;
     private final RefundJob calls;
 
-    OpenRefundController(Refunds refunds, RefundJob calls) {
+    OpenRefundController(RefundRepository refunds, RefundJob calls) {
         this.refunds = refunds;
         this.calls = calls;
     }

@@ -1,6 +1,6 @@
 package com.winemall.order.payments.refund;
 
-import com.winemall.order.orders.Refunds;
+import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.starter.jobs.PolledGauges;
 import io.micrometer.core.instrument.Gauge;
@@ -17,14 +17,14 @@ import org.springframework.stereotype.Component;
 class RefundGauges {
 
     private final Clock clock;
-    private final Supplier<List<Refunds.Waiting>> latest;
+    private final Supplier<List<RefundRepository.Waiting>> latest;
 
-    RefundGauges(Refunds refunds, Clock clock, PolledGauges gauges, MeterRegistry meters) {
+    RefundGauges(RefundRepository refunds, Clock clock, PolledGauges gauges, MeterRegistry meters) {
         this.latest = gauges.poll(PolledGauges.INTERVAL, List.of(), refunds::waiting);
         this.clock = clock;
         for (var state : RefundState.values()) {
             if (!state.isPaid()) {
-                Gauge.builder("winemall.payment.refunds", () -> of(state, Refunds.Waiting::refunds))
+                Gauge.builder("winemall.payment.refunds", () -> of(state, RefundRepository.Waiting::refunds))
                         .description("refunds that customers wait for")
                         .tag("state", state.name())
                         .register(meters);
@@ -37,11 +37,11 @@ class RefundGauges {
         }
     }
 
-    private double of(RefundState state, ToDoubleFunction<Refunds.Waiting> value) {
+    private double of(RefundState state, ToDoubleFunction<RefundRepository.Waiting> value) {
         return latest.get().stream().filter(it -> it.state() == state).mapToDouble(value).sum();
     }
 
-    private double age(Refunds.Waiting waiting) {
+    private double age(RefundRepository.Waiting waiting) {
         return Duration.between(waiting.oldest(), clock.instant()).toSeconds();
     }
 }

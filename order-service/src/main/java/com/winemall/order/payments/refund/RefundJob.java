@@ -4,9 +4,9 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.DueConditions;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.Payments;
-import com.winemall.order.orders.Refunds;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.PaymentRepository;
+import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.refunds.Refund;
@@ -34,18 +34,18 @@ class RefundJob extends LeasedJob<Refund> implements PaymentRefunds, OrderBatchL
     private static final int CALLS_MAX = 16;
     private static final Logger log = LoggerFactory.getLogger(RefundJob.class);
 
-    private final Refunds refunds;
-    private final Orders orders;
+    private final RefundRepository refunds;
+    private final OrderRepository orders;
     private final OrderBatches batches;
-    private final Payments payments;
+    private final PaymentRepository payments;
     private final Supplier<RefundSteps> steps;
     private final Clock clock;
 
     RefundJob(
-            Refunds refunds,
-            Orders orders,
+            RefundRepository refunds,
+            OrderRepository orders,
             OrderBatches batches,
-            Payments payments,
+            PaymentRepository payments,
             PaymentProvider provider,
             DisputeHandler disputes,
             Supplier<PaymentMode> mode,

@@ -1,6 +1,6 @@
 package com.winemall.order.payments.refund;
 
-import com.winemall.order.orders.SecondPayments;
+import com.winemall.order.orders.SecondPaymentRepository;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
@@ -12,9 +12,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class SecondPaymentController {
 
-    private final SecondPayments payments;
+    private final SecondPaymentRepository payments;
 
-    SecondPaymentController(SecondPayments payments) {
+    SecondPaymentController(SecondPaymentRepository payments) {
         this.payments = payments;
     }
 
@@ -28,7 +28,7 @@ class SecondPaymentController {
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/payments/second-payments")
-    PageOf<SecondPayments.Listed> list(@Valid Paging paging) {
+    PageOf<SecondPaymentRepository.Listed> list(@Valid Paging paging) {
         paging.refuseAfter();
         return PageOf.of(payments.list(paging.offset(), paging.size()), paging, payments::count);
     }

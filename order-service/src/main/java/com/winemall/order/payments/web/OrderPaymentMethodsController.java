@@ -1,7 +1,7 @@
 package com.winemall.order.payments.web;
 
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.web.AvailablePaymentMethods;
@@ -31,13 +31,13 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "OrderWays")
 class OrderPaymentMethodsController {
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final AvailablePaymentMethods offered;
     private final CurrentSettings settings;
     private final Supplier<OrderSettings> orderSettings;
 
     OrderPaymentMethodsController(
-            Orders orders,
+            OrderRepository orders,
             AvailablePaymentMethods offered,
             CurrentSettings settings,
             Supplier<OrderSettings> orderSettings) {

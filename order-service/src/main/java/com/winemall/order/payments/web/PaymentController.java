@@ -6,7 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.CheckoutCommits;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PayerListener;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
@@ -59,7 +59,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 @RestController
 class PaymentController {
 
-    private final Orders orders;
+    private final OrderRepository orders;
     private final AvailablePaymentMethods methods;
     private final TermsVersions termsVersions;
     private final Supplier<OrderSettings> settings;
@@ -70,7 +70,7 @@ class PaymentController {
     private final PayerListener payers;
 
     PaymentController(
-            Orders orders,
+            OrderRepository orders,
             AvailablePaymentMethods methods,
             TermsVersions termsVersions,
             Supplier<OrderSettings> settings,

@@ -1,8 +1,8 @@
 package com.winemall.order.payments.webhook;
 
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.Payments;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder;
@@ -34,20 +34,20 @@ class PaymentNoticeHandler {
 
     private final PaymentProvider provider;
     private final PayOrderHandler paying;
-    private final Payments payments;
+    private final PaymentRepository payments;
     private final PaymentRefunds refunds;
     private final DisputeHandler disputes;
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
     private final Clock clock;
 
     PaymentNoticeHandler(
             PaymentProvider provider,
             PayOrderHandler paying,
-            Payments payments,
+            PaymentRepository payments,
             PaymentRefunds refunds,
             DisputeHandler disputes,
-            Orders orders,
+            OrderRepository orders,
             OrderBatches batches,
             Clock clock) {
         this.provider = provider;

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.Allocations;
+import com.winemall.order.sales.AllocationRepository;
 import com.winemall.order.sales.RunSaleHandler;
-import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.Stories;
+import com.winemall.order.sales.SaleRepository;
+import com.winemall.order.sales.StoryRepository;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
@@ -43,18 +43,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/allocations")
 class AllocationController {
 
-    private final Allocations allocations;
-    private final Sales sales;
-    private final Stories stories;
+    private final AllocationRepository allocations;
+    private final SaleRepository sales;
+    private final StoryRepository stories;
     private final KnownSales known;
     private final RunSaleHandler running;
     private final SaleViews views;
     private final Clock clock;
 
     AllocationController(
-            Allocations allocations,
-            Sales sales,
-            Stories stories,
+            AllocationRepository allocations,
+            SaleRepository sales,
+            StoryRepository stories,
             KnownSales known,
             RunSaleHandler running,
             SaleViews views,

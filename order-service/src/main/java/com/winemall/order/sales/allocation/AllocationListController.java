@@ -2,7 +2,7 @@ package com.winemall.order.sales.allocation;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.web.KnownSales;
@@ -39,11 +39,11 @@ class AllocationListController {
     private static final List<String> COLUMNS_OF_A_WINE =
             List.of("quantity", "taken", "declined", "wished", "granted", "given", "paid");
 
-    private final Sales sales;
+    private final SaleRepository sales;
     private final KnownSales known;
     private final Members members;
 
-    AllocationListController(Sales sales, KnownSales known, Members members) {
+    AllocationListController(SaleRepository sales, KnownSales known, Members members) {
         this.sales = sales;
         this.known = known;
         this.members = members;

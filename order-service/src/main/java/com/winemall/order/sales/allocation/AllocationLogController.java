@@ -1,7 +1,7 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.sales.Allocations;
-import com.winemall.order.sales.Allocations.LoggedAction;
+import com.winemall.order.sales.AllocationRepository;
+import com.winemall.order.sales.AllocationRepository.LoggedAction;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -24,10 +24,10 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "List")
 class AllocationLogController {
 
-    private final Allocations allocations;
+    private final AllocationRepository allocations;
     private final KnownSales known;
 
-    AllocationLogController(Allocations allocations, KnownSales known) {
+    AllocationLogController(AllocationRepository allocations, KnownSales known) {
         this.allocations = allocations;
         this.known = known;
     }

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.orders.Buyers;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.orders.BuyerRepository;
+import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.shop.Members;
@@ -33,14 +33,14 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "List")
 class SuggestionController {
 
-    private final Sales sales;
+    private final SaleRepository sales;
     private final KnownSales known;
-    private final Buyers buyers;
+    private final BuyerRepository buyers;
     private final Members members;
     private final Clock clock;
 
     SuggestionController(
-            Sales sales, KnownSales known, Buyers buyers, Members members, Clock clock) {
+            SaleRepository sales, KnownSales known, BuyerRepository buyers, Members members, Clock clock) {
         this.sales = sales;
         this.known = known;
         this.buyers = buyers;
@@ -82,7 +82,7 @@ class SuggestionController {
         var all = buyers.bySpending(since, CheckedList.ROWS_MAX);
         var people =
                 members.byId(
-                        all.stream().map(Buyers.Buyer::customerId).toList(),
+                        all.stream().map(BuyerRepository.Buyer::customerId).toList(),
                         request.getHeader(HttpHeaders.AUTHORIZATION));
         people.values().removeIf(member -> !member.emailConfirmed());
         var confirmed = all.stream().filter(it -> people.containsKey(it.customerId())).toList();

@@ -4,13 +4,13 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.order.orders.Buyers;
-import com.winemall.order.orders.PackSizes;
+import com.winemall.order.orders.BuyerRepository;
+import com.winemall.order.orders.PackSizeRepository;
 import com.winemall.order.sales.BallotReceipts;
-import com.winemall.order.sales.Ballots;
+import com.winemall.order.sales.BallotRepository;
 import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.StaffDecisions;
+import com.winemall.order.sales.SaleRepository;
+import com.winemall.order.sales.StaffDecisionRepository;
 import com.winemall.order.sales.core.ballot.BallotEntry;
 import com.winemall.order.sales.core.ballot.BallotEntryRules;
 import com.winemall.order.sales.core.sale.BallotTerms;
@@ -45,21 +45,21 @@ public class EnterBallotHandler {
 
     private static final Logger log = LoggerFactory.getLogger(EnterBallotHandler.class);
 
-    private final Ballots ballots;
-    private final Sales sales;
-    private final Buyers buyers;
-    private final PackSizes packSizes;
-    private final StaffDecisions decisions;
+    private final BallotRepository ballots;
+    private final SaleRepository sales;
+    private final BuyerRepository buyers;
+    private final PackSizeRepository packSizes;
+    private final StaffDecisionRepository decisions;
     private final BallotReceipts receipts;
     private final Outbox outbox;
     private final Clock clock;
 
     EnterBallotHandler(
-            Ballots ballots,
-            Sales sales,
-            Buyers buyers,
-            PackSizes packSizes,
-            StaffDecisions decisions,
+            BallotRepository ballots,
+            SaleRepository sales,
+            BuyerRepository buyers,
+            PackSizeRepository packSizes,
+            StaffDecisionRepository decisions,
             BallotReceipts receipts,
             Outbox outbox,
             Clock clock) {
@@ -83,7 +83,7 @@ public class EnterBallotHandler {
         var deciders =
                 decisions.whoDecided(
                         offer.id(), entries.stream().map(EnterSale::customerId).toList());
-        Map<CustomerId, Ballots.Entrant> accepted = new HashMap<>();
+        Map<CustomerId, BallotRepository.Entrant> accepted = new HashMap<>();
         List<Optional<SaleRefusal>> answers = new ArrayList<>();
         for (var request : entries) {
             var entry = entryOf(request);
@@ -102,14 +102,14 @@ public class EnterBallotHandler {
                         request.mailbox() == null
                                 ? null
                                 : Lottery.hash(offer.id() + ":" + request.mailbox());
-                accepted.put(entry.customerId(), new Ballots.Entrant(entry, mailbox));
+                accepted.put(entry.customerId(), new BallotRepository.Entrant(entry, mailbox));
             }
             answers.add(refusal);
         }
         var changed = ballots.enter(offer.id(), accepted.values(), rules.now());
         outbox.add(
                 accepted.values().stream()
-                        .map(Ballots.Entrant::entry)
+                        .map(BallotRepository.Entrant::entry)
                         .filter(it -> changed.contains(it.customerId()))
                         .map(it -> SaleChanges.outgoing(confirmation(offer, it, rules.now())))
                         .toList());

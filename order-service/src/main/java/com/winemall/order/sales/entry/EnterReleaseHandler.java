@@ -8,8 +8,8 @@ import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.BacklogEntry;
-import com.winemall.order.orders.Buyers;
-import com.winemall.order.orders.PackSizes;
+import com.winemall.order.orders.BuyerRepository;
+import com.winemall.order.orders.PackSizeRepository;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.starter.IdGenerator;
@@ -31,8 +31,8 @@ public class EnterReleaseHandler {
 
     private static final String INELIGIBLE = "ineligible";
 
-    private final Buyers buyers;
-    private final PackSizes packSizes;
+    private final BuyerRepository buyers;
+    private final PackSizeRepository packSizes;
     private final AdmissionService admissions;
     private final EntryHistoryWriter history;
 
@@ -40,8 +40,8 @@ public class EnterReleaseHandler {
     private final Clock clock;
 
     EnterReleaseHandler(
-            Buyers buyers,
-            PackSizes packSizes,
+            BuyerRepository buyers,
+            PackSizeRepository packSizes,
             AdmissionService admissions,
             EntryHistoryWriter history,
             IdGenerator ids,

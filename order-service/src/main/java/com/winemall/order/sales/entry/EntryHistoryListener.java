@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 @Component
 class EntryHistoryListener extends BatchListener<EntryDecided> {
 
-    private final EntryHistory history;
+    private final EntryHistoryRepository history;
 
-    EntryHistoryListener(EntryHistory history) {
+    EntryHistoryListener(EntryHistoryRepository history) {
         super(Topics.ORDER_ENTRIES, "entry-history");
         this.history = history;
     }

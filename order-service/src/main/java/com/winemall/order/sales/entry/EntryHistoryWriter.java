@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Adds refusals and waitlist places to the [EntryHistory] in the background (write-behind), with
+/// Adds refusals and waitlist places to the [EntryHistoryRepository] in the background (write-behind), with
 /// one statement for all that are queued. It retries while the database is slow or down. No order
 /// depends on these rows: results that do not fit the queue are counted and dropped.
 @Component
@@ -34,12 +34,12 @@ class EntryHistoryWriter extends Worker {
     private static final int BATCH_MAX = 10_000;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    private final EntryHistory history;
+    private final EntryHistoryRepository history;
     private final BlockingQueue<EntryDecided> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
     private final LongAdder overflowed = new LongAdder();
     private final Counter dropped;
 
-    EntryHistoryWriter(EntryHistory history, MeterRegistry meters) {
+    EntryHistoryWriter(EntryHistoryRepository history, MeterRegistry meters) {
         super("entry-results");
         this.history = history;
         this.dropped =

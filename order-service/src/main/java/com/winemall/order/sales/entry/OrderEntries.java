@@ -6,7 +6,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.OrderBatch;
-import com.winemall.order.sales.AllocationRequests;
+import com.winemall.order.sales.AllocationRequestRepository;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +23,9 @@ import org.springframework.stereotype.Component;
 class OrderEntries implements OrderBatchListener {
 
     private final Admissions admissions;
-    private final AllocationRequests requests;
+    private final AllocationRequestRepository requests;
 
-    OrderEntries(Admissions admissions, AllocationRequests requests) {
+    OrderEntries(Admissions admissions, AllocationRequestRepository requests) {
         this.admissions = admissions;
         this.requests = requests;
     }

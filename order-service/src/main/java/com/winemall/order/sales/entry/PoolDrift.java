@@ -6,7 +6,7 @@ import com.winemall.audit.Comparison;
 import com.winemall.audit.Violation;
 import com.winemall.firstcome.upkeep.PoolAudit;
 import com.winemall.firstcome.upkeep.PoolAudits;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.SaleRepository;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 
@@ -16,10 +16,10 @@ class PoolDrift implements Comparison {
 
     private static final AuditRule RULE = AuditRule.RELEASE_MATCHES_REDIS;
 
-    private final Sales sales;
+    private final SaleRepository sales;
     private final PoolAudits audits;
 
-    PoolDrift(Sales sales, PoolAudits audits) {
+    PoolDrift(SaleRepository sales, PoolAudits audits) {
         this.sales = sales;
         this.audits = audits;
     }

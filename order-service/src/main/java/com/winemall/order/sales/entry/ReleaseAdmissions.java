@@ -15,7 +15,7 @@ import com.winemall.firstcome.pool.WaitlistPosition;
 import com.winemall.order.live.CustomerUpdate;
 import com.winemall.order.live.Frame;
 import com.winemall.order.live.LiveBroadcast;
-import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.LostOrders;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.order.Order;
@@ -23,7 +23,7 @@ import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.sales.SaleCache;
 import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Messages;
@@ -55,12 +55,12 @@ class ReleaseAdmissions implements PoolOwner {
 
     private final CurrentSettings shop;
     private final SaleCache cache;
-    private final Sales sales;
+    private final SaleRepository sales;
     private final ObjectProvider<SaleChanges> changes;
-    private final Buyers buyers;
+    private final BuyerRepository buyers;
     private final OrderBatches orders;
     private final LostOrders lostOrders;
-    private final EntryHistory history;
+    private final EntryHistoryRepository history;
     private final EntryHistoryWriter historyWriter;
     private final LiveBroadcast broadcast;
     private final Outbox outbox;
@@ -70,12 +70,12 @@ class ReleaseAdmissions implements PoolOwner {
     ReleaseAdmissions(
             CurrentSettings shop,
             SaleCache cache,
-            Sales sales,
+            SaleRepository sales,
             ObjectProvider<SaleChanges> changes,
-            Buyers buyers,
+            BuyerRepository buyers,
             OrderBatches orders,
             LostOrders lostOrders,
-            EntryHistory history,
+            EntryHistoryRepository history,
             EntryHistoryWriter historyWriter,
             LiveBroadcast broadcast,
             Outbox outbox,

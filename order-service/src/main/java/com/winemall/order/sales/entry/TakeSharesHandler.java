@@ -3,7 +3,7 @@ package com.winemall.order.sales.entry;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.shares.AllocationOrderResult;
 import com.winemall.starter.database.commit.CommitOwner;
 import com.winemall.starter.database.commit.GroupCommit;
@@ -34,12 +34,12 @@ public class TakeSharesHandler implements CommitOwner {
     private static final int QUEUE_MAX = 5_000;
 
     private final SaleChanges changes;
-    private final Sales sales;
+    private final SaleRepository sales;
     private final Clock clock;
     private final GroupCommit<List<EnterSale>, List<AllocationOrderResult>> commits;
 
     TakeSharesHandler(
-            SaleChanges changes, Sales sales, Clock clock, TransactionOperations transaction) {
+            SaleChanges changes, SaleRepository sales, Clock clock, TransactionOperations transaction) {
         this.changes = changes;
         this.sales = sales;
         this.clock = clock;

@@ -33,7 +33,7 @@ class BallotInvariants {
                                   where entry.offer_id = win.offer_id and entry.customer_id = win.customer_id
                                     and not withdrawn and excluded_by is null)
                 """
-                        .formatted(JdbcBallotRecords.UNITS_ORDERED));
+                        .formatted(JdbcBallotRecordRepository.UNITS_ORDERED));
     }
 
     @Bean
@@ -89,7 +89,7 @@ class BallotInvariants {
                        or held > 0 and published.is_paid <> ordered.is_paid
                           and not (published.is_paid and is_reopened))
                 """
-                        .formatted(JdbcBallotRecords.UNITS_ORDERED));
+                        .formatted(JdbcBallotRecordRepository.UNITS_ORDERED));
     }
 
     @Bean

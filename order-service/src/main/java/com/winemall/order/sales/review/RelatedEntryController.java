@@ -24,11 +24,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class RelatedEntryController {
 
-    private final RelatedEntries related;
+    private final RelatedEntryRepository related;
     private final KnownSales known;
     private final Members members;
 
-    RelatedEntryController(RelatedEntries related, KnownSales known, Members members) {
+    RelatedEntryController(RelatedEntryRepository related, KnownSales known, Members members) {
         this.related = related;
         this.known = known;
         this.members = members;
@@ -73,7 +73,7 @@ class RelatedEntryController {
                 .map(it -> it.view(groups.get(it.index()), people.get(it.entrant().id())));
     }
 
-    private record InGroup(int index, RelatedEntries.Entrant entrant) {
+    private record InGroup(int index, RelatedEntryRepository.Entrant entrant) {
 
         RelatedEntry view(Relations.Group<?> group, Members.@Nullable Member member) {
             return new RelatedEntry(

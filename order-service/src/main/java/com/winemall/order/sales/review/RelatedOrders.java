@@ -11,15 +11,15 @@ import java.util.Set;
 /// Orders that are connected by what they share, directly or through other orders.
 ///
 /// @param shared the attributes shared by at least two orders
-record RelatedOrders(Set<MatchAttribute> shared, List<Reviews.Row> rows) {
+record RelatedOrders(Set<MatchAttribute> shared, List<ReviewRepository.Row> rows) {
 
     /// Groups the related orders. A group with only one customer is left out, unless one of its
     /// orders is still on hold. That happens if the order's address was changed after it was put on
     /// hold.
     ///
     /// @param orders the orders for all rows, by ID
-    static List<RelatedOrders> among(List<Reviews.Row> rows, Map<OrderId, Order> orders) {
-        var relations = new Relations<Reviews.Row>();
+    static List<RelatedOrders> among(List<ReviewRepository.Row> rows, Map<OrderId, Order> orders) {
+        var relations = new Relations<ReviewRepository.Row>();
         for (var row : rows) {
             int member = relations.add(row);
             row.traits().forEach((trait, value) -> relations.note(member, trait, value));

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 /// release, and holds all that match. An order is compared after its commit, so of two that are
 /// paid at the same moment, at least one finds the other.
 @Component
-class ReviewCalls extends LeasedJob<Reviews.Due> {
+class ReviewCalls extends LeasedJob<ReviewRepository.Due> {
 
     private static final Logger log = LoggerFactory.getLogger(ReviewCalls.class);
 
@@ -29,13 +29,13 @@ class ReviewCalls extends LeasedJob<Reviews.Due> {
 
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    private final Reviews reviews;
+    private final ReviewRepository reviews;
     private final PaymentSteps.Attempts payments;
     private final PaymentProvider provider;
     private final OrderBatches batches;
 
     ReviewCalls(
-            Reviews reviews,
+            ReviewRepository reviews,
             PaymentSteps.Attempts payments,
             PaymentProvider provider,
             OrderBatches batches,
@@ -53,18 +53,18 @@ class ReviewCalls extends LeasedJob<Reviews.Due> {
     }
 
     @Override
-    protected List<Reviews.Due> lease(Instant now, Instant until, int max) {
+    protected List<ReviewRepository.Due> lease(Instant now, Instant until, int max) {
         return reviews.lease(now, until, max);
     }
 
     @Override
-    protected Object idOf(Reviews.Due due) {
+    protected Object idOf(ReviewRepository.Due due) {
         return due.orderId();
     }
 
     /// The other traits are compared even while the provider does not answer.
     @Override
-    protected void call(Reviews.Due due) {
+    protected void call(ReviewRepository.Due due) {
         boolean isCardKnown = due.isCardKnown() || lookUpCard(due);
         holdRelated(due.orderId());
         if (isCardKnown) {
@@ -72,7 +72,7 @@ class ReviewCalls extends LeasedJob<Reviews.Due> {
         }
     }
 
-    private boolean lookUpCard(Reviews.Due due) {
+    private boolean lookUpCard(ReviewRepository.Due due) {
         var payment = payments.find(due.orderId()).orElse(null);
         if (payment == null || payment.capturedAt() == null) {
             // The row becomes due again when the order is paid.

@@ -3,7 +3,7 @@ package com.winemall.order.sales.review;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -40,16 +40,16 @@ class ReviewController {
 
     private static final Logger log = LoggerFactory.getLogger(ReviewController.class);
 
-    private final Reviews reviews;
+    private final ReviewRepository reviews;
     private final KnownSales known;
-    private final Orders orders;
+    private final OrderRepository orders;
     private final OrderBatches batches;
     private final Members members;
 
     ReviewController(
-            Reviews reviews,
+            ReviewRepository reviews,
             KnownSales known,
-            Orders orders,
+            OrderRepository orders,
             OrderBatches batches,
             Members members) {
         this.reviews = reviews;
@@ -76,7 +76,7 @@ class ReviewController {
         var found =
                 orders
                         .findAll(
-                                rows.stream().map(Reviews.Row::orderId).collect(Collectors.toSet()))
+                                rows.stream().map(ReviewRepository.Row::orderId).collect(Collectors.toSet()))
                         .stream()
                         .collect(Collectors.toMap(Order::id, order -> order));
         var groups = RelatedOrders.among(rows, found);
@@ -163,7 +163,7 @@ class ReviewController {
             @Nullable String clearedBy) {
 
         static ReviewedOrder of(
-                Order order, Reviews.Row row, Map<CustomerId, Members.Member> people) {
+                Order order, ReviewRepository.Row row, Map<CustomerId, Members.Member> people) {
             var member = people.get(order.customerId());
             var fulfilment = order.fulfilment();
             return new ReviewedOrder(

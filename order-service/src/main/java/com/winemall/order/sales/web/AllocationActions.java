@@ -3,7 +3,7 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.CustomerId;
 import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.sale.Offer;
@@ -35,7 +35,7 @@ class AllocationActions implements CustomerActions {
 
     private final TakeSharesHandler taking;
     private final SaleChanges changes;
-    private final Sales sales;
+    private final SaleRepository sales;
     private final SaleViews views;
     private final AgeCheck age;
     private final Clock clock;
@@ -43,7 +43,7 @@ class AllocationActions implements CustomerActions {
     AllocationActions(
             TakeSharesHandler taking,
             SaleChanges changes,
-            Sales sales,
+            SaleRepository sales,
             SaleViews views,
             AgeCheck age,
             Clock clock) {

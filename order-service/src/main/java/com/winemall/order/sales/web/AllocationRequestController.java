@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.web.NoStaffDecision;
-import com.winemall.order.sales.AllocationRequests;
+import com.winemall.order.sales.AllocationRequestRepository;
 import com.winemall.order.sales.GrantRequestHandler;
 import com.winemall.order.sales.GrantRequestHandler.Outcome;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
@@ -55,7 +55,7 @@ class AllocationRequestController {
 
     private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(5);
 
-    private final AllocationRequests requests;
+    private final AllocationRequestRepository requests;
     private final GrantRequestHandler granting;
     private final OrderWatchers watchers;
     private final KnownSales known;
@@ -66,7 +66,7 @@ class AllocationRequestController {
     private final IdGenerator ids;
 
     AllocationRequestController(
-            AllocationRequests requests,
+            AllocationRequestRepository requests,
             GrantRequestHandler granting,
             OrderWatchers watchers,
             KnownSales known,

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.order.sales.BallotReceipts;
-import com.winemall.order.sales.Ballots;
+import com.winemall.order.sales.BallotRepository;
 import com.winemall.order.sales.core.ballot.Ballot;
 import com.winemall.order.sales.core.ballot.BallotEntry;
 import com.winemall.order.sales.core.ballot.BallotLot;
@@ -30,14 +30,14 @@ import org.springframework.stereotype.Component;
 class BallotActions implements CustomerActions {
 
     private final EnterBallotHandler entering;
-    private final Ballots ballots;
+    private final BallotRepository ballots;
     private final KnownSales known;
     private final SaleViews views;
     private final BallotReceipts receipts;
 
     BallotActions(
             EnterBallotHandler entering,
-            Ballots ballots,
+            BallotRepository ballots,
             KnownSales known,
             SaleViews views,
             BallotReceipts receipts) {

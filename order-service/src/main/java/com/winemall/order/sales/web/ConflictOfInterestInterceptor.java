@@ -5,7 +5,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
-import com.winemall.order.sales.StaffDecisions;
+import com.winemall.order.sales.StaffDecisionRepository;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
@@ -38,10 +38,10 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final String DECISION = ConflictOfInterestInterceptor.class.getName();
 
-    private final StaffDecisions decisions;
+    private final StaffDecisionRepository decisions;
     private final IdGenerator ids;
 
-    ConflictOfInterestInterceptor(StaffDecisions decisions, IdGenerator ids) {
+    ConflictOfInterestInterceptor(StaffDecisionRepository decisions, IdGenerator ids) {
         this.decisions = decisions;
         this.ids = ids;
     }

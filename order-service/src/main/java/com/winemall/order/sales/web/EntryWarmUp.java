@@ -4,7 +4,7 @@ import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.Eligibility;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
@@ -39,7 +39,7 @@ public class EntryWarmUp {
     /// planner of a new shop that the tables are empty, just before they fill.
     private static final int ADMISSIONS = 10;
 
-    private final Sales sales;
+    private final SaleRepository sales;
     private final AdmissionService admissions;
     private final EntryAnswers answers;
     private final JsonMapper json;
@@ -48,7 +48,7 @@ public class EntryWarmUp {
     private volatile boolean hasRun;
 
     EntryWarmUp(
-            Sales sales,
+            SaleRepository sales,
             AdmissionService admissions,
             EntryAnswers answers,
             JsonMapper json,

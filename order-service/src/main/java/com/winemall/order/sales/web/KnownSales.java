@@ -3,7 +3,7 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleCache;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
@@ -18,9 +18,9 @@ import org.springframework.stereotype.Component;
 public class KnownSales {
 
     private final SaleCache cache;
-    private final Sales sales;
+    private final SaleRepository sales;
 
-    KnownSales(SaleCache cache, Sales sales) {
+    KnownSales(SaleCache cache, SaleRepository sales) {
         this.cache = cache;
         this.sales = sales;
     }

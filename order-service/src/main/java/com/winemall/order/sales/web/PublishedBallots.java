@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.Ballots;
+import com.winemall.order.sales.BallotRepository;
 import com.winemall.order.sales.core.ballot.BallotFileKind;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
@@ -31,7 +31,7 @@ class PublishedBallots {
     /// Smaller sums are cheap, and are always exact.
     private static final int CACHED_FROM = 200;
 
-    private final Ballots ballots;
+    private final BallotRepository ballots;
     private final Cache<String, Integer> sums =
             Caffeine.newBuilder()
                     .expireAfter(
@@ -45,7 +45,7 @@ class PublishedBallots {
                     .expireAfterAccess(FILES_KEPT)
                     .build();
 
-    PublishedBallots(Ballots ballots) {
+    PublishedBallots(BallotRepository ballots) {
         this.ballots = ballots;
     }
 
@@ -132,7 +132,7 @@ class PublishedBallots {
                         new Edition(
                                 "outcomes",
                                 it.lines() == 0 ? result : it.lastHash(),
-                                Ballots.LINES_PER_READ,
+                                BallotRepository.LINES_PER_READ,
                                 it.lines()))
                 .orElseThrow(() ->
                         notPublished(

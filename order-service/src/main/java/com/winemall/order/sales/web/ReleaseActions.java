@@ -4,7 +4,7 @@ import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.LeaveResult;
-import com.winemall.order.sales.AllocationRequests;
+import com.winemall.order.sales.AllocationRequestRepository;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.starter.IdGenerator;
@@ -20,7 +20,7 @@ class ReleaseActions implements CustomerActions {
     private final AdmissionService admissions;
     private final EntryAnswers answers;
     private final KnownSales known;
-    private final AllocationRequests requests;
+    private final AllocationRequestRepository requests;
     private final IdGenerator ids;
     private final Clock clock;
 
@@ -28,7 +28,7 @@ class ReleaseActions implements CustomerActions {
             AdmissionService admissions,
             EntryAnswers answers,
             KnownSales known,
-            AllocationRequests requests,
+            AllocationRequestRepository requests,
             IdGenerator ids,
             Clock clock) {
 

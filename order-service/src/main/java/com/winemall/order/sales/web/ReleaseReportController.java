@@ -2,16 +2,16 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.admission.StatisticsRecorder;
-import com.winemall.firstcome.postgres.Lots;
+import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.proof.AdmissionLog;
 import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.firstcome.upkeep.PoolAudit;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.order.sales.core.ballot.BallotFileKind;
 import com.winemall.order.sales.core.sale.SaleStatus;
-import com.winemall.order.sales.entry.EntryHistory;
-import com.winemall.order.sales.entry.EntryHistory.Holder;
-import com.winemall.order.sales.entry.EntryHistory.PastEntry;
+import com.winemall.order.sales.entry.EntryHistoryRepository;
+import com.winemall.order.sales.entry.EntryHistoryRepository.Holder;
+import com.winemall.order.sales.entry.EntryHistoryRepository.PastEntry;
 import com.winemall.order.sales.entry.EntryOutcome;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Download;
@@ -47,24 +47,24 @@ class ReleaseReportController {
 
     private final BallotActions entrants;
     private final PublishedBallots ballots;
-    private final Lots lots;
+    private final LotRepository lots;
     private final KnownSales known;
     private final StatisticsRecorder statistics;
     private final PoolAudits audits;
     private final AdmissionLog admissions;
     private final AdmissionReceipts receipts;
-    private final EntryHistory history;
+    private final EntryHistoryRepository history;
 
     ReleaseReportController(
             BallotActions entrants,
             PublishedBallots ballots,
-            Lots lots,
+            LotRepository lots,
             KnownSales known,
             StatisticsRecorder statistics,
             PoolAudits audits,
             AdmissionLog admissions,
             AdmissionReceipts receipts,
-            EntryHistory history) {
+            EntryHistoryRepository history) {
         this.entrants = entrants;
         this.ballots = ballots;
         this.lots = lots;

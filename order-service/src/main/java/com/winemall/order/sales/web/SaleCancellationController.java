@@ -3,7 +3,7 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.RunSaleHandler;
-import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -35,11 +35,11 @@ class SaleCancellationController {
 
     private final RunSaleHandler running;
     private final KnownSales known;
-    private final Sales sales;
+    private final SaleRepository sales;
     private final SaleViews views;
 
     SaleCancellationController(
-            RunSaleHandler running, KnownSales known, Sales sales, SaleViews views) {
+            RunSaleHandler running, KnownSales known, SaleRepository sales, SaleViews views) {
         this.running = running;
         this.known = known;
         this.sales = sales;

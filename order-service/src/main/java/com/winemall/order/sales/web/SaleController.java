@@ -4,14 +4,14 @@ import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.Stories;
+import com.winemall.order.sales.SaleRepository;
+import com.winemall.order.sales.StoryRepository;
 import com.winemall.order.sales.core.sale.Beacon;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.settings.ShopPictures;
+import com.winemall.order.settings.ShopPictureRepository;
 import com.winemall.starter.clients.api.SaleStory;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
@@ -63,26 +63,26 @@ class SaleController {
 
     private static final String LOCATION = "/api/events/";
 
-    private final Sales sales;
+    private final SaleRepository sales;
     private final KnownSales known;
     private final SaleViews views;
     private final SaleChanges changes;
     private final RunSaleHandler running;
     private final Idempotency idempotency;
-    private final Stories stories;
-    private final ShopPictures pictures;
+    private final StoryRepository stories;
+    private final ShopPictureRepository pictures;
     private final Beacon beacon;
     private final Clock clock;
 
     SaleController(
-            Sales sales,
+            SaleRepository sales,
             KnownSales known,
             SaleViews views,
             SaleChanges changes,
             RunSaleHandler running,
             Idempotency idempotency,
-            Stories stories,
-            ShopPictures pictures,
+            StoryRepository stories,
+            ShopPictureRepository pictures,
             Beacon beacon,
             Clock clock) {
         this.sales = sales;

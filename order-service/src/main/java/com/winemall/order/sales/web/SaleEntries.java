@@ -8,7 +8,7 @@ import com.winemall.firstcome.batches.EntryApi;
 import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.BacklogEntry;
-import com.winemall.order.sales.StaffDecisions;
+import com.winemall.order.sales.StaffDecisionRepository;
 import com.winemall.order.sales.core.sale.Eligibility;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.SalePlan;
@@ -51,7 +51,7 @@ class SaleEntries implements EntryApi<EnterSale> {
     private final OpeningGate opening;
     private final EntryAnswers answers;
     private final AgeCheck age;
-    private final StaffDecisions decisions;
+    private final StaffDecisionRepository decisions;
 
     SaleEntries(
             BallotActions ballots,
@@ -64,7 +64,7 @@ class SaleEntries implements EntryApi<EnterSale> {
             OpeningGate opening,
             EntryAnswers answers,
             AgeCheck age,
-            StaffDecisions decisions) {
+            StaffDecisionRepository decisions) {
         this.ballots = ballots;
         this.allocations = allocations;
         this.json = json;

@@ -1,8 +1,8 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.Stories;
+import com.winemall.order.sales.SaleRepository;
+import com.winemall.order.sales.StoryRepository;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.shop.Holidays;
@@ -28,16 +28,16 @@ import org.springframework.web.bind.annotation.RestController;
 class SaleLookupController implements SaleLookupApi {
 
     private final SaleViews views;
-    private final Sales sales;
-    private final Stories stories;
+    private final SaleRepository sales;
+    private final StoryRepository stories;
     private final KnownSales known;
     private final Holidays holidays;
     private final Clock clock;
 
     SaleLookupController(
             SaleViews views,
-            Sales sales,
-            Stories stories,
+            SaleRepository sales,
+            StoryRepository stories,
             KnownSales known,
             Holidays holidays,
             Clock clock) {

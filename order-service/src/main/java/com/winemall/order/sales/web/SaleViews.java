@@ -1,9 +1,9 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.firstcome.pool.PoolView;
-import com.winemall.firstcome.postgres.Lotteries;
+import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.upkeep.Pools;
-import com.winemall.order.sales.Allocations;
+import com.winemall.order.sales.AllocationRepository;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.sale.Offer;
@@ -33,16 +33,16 @@ public class SaleViews {
 
     private final PublishedBallots ballots;
     private final Pools pools;
-    private final Lotteries lotteries;
-    private final Allocations allocations;
+    private final LotteryRepository lotteries;
+    private final AllocationRepository allocations;
     private final CurrentSettings settings;
     private final Clock clock;
 
     SaleViews(
             PublishedBallots ballots,
             Pools pools,
-            Lotteries lotteries,
-            Allocations allocations,
+            LotteryRepository lotteries,
+            AllocationRepository allocations,
             CurrentSettings settings,
             Clock clock) {
         this.ballots = ballots;

@@ -1,8 +1,8 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.order.orders.web.NoStaffDecision;
-import com.winemall.order.sales.Stories;
-import com.winemall.order.settings.ShopPictures;
+import com.winemall.order.sales.StoryRepository;
+import com.winemall.order.settings.ShopPictureRepository;
 import com.winemall.starter.clients.api.SaleStory;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
@@ -21,11 +21,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class StoryController {
 
-    private final Stories stories;
+    private final StoryRepository stories;
     private final KnownSales known;
-    private final ShopPictures pictures;
+    private final ShopPictureRepository pictures;
 
-    StoryController(Stories stories, KnownSales known, ShopPictures pictures) {
+    StoryController(StoryRepository stories, KnownSales known, ShopPictureRepository pictures) {
         this.stories = stories;
         this.known = known;
         this.pictures = pictures;

@@ -2,7 +2,7 @@ package com.winemall.order.sales.web;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.order.settings.PictureField;
-import com.winemall.order.settings.ShopPictures;
+import com.winemall.order.settings.ShopPictureRepository;
 import com.winemall.starter.clients.api.SaleStory;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
@@ -26,7 +26,7 @@ record StoryForm(@Nullable @Valid StoryText text, @Nullable @Size(max = 80) Stri
 
     /// @param path the story's field path in the request body
     /// @throws ProblemException if the picture was not uploaded
-    SaleStory story(ShopPictures pictures, String path) {
+    SaleStory story(ShopPictureRepository pictures, String path) {
         new PictureField(path + "picture", picture).requireUploaded(pictures);
         return new SaleStory(text == null ? null : text.text(), picture);
     }

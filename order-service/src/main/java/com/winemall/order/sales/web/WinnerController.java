@@ -1,6 +1,6 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.order.sales.Ballots;
+import com.winemall.order.sales.BallotRepository;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
@@ -19,9 +19,9 @@ import org.springframework.web.bind.annotation.RestController;
 class WinnerController {
 
     private final KnownSales known;
-    private final Ballots ballots;
+    private final BallotRepository ballots;
 
-    WinnerController(KnownSales known, Ballots ballots) {
+    WinnerController(KnownSales known, BallotRepository ballots) {
         this.known = known;
         this.ballots = ballots;
     }
@@ -37,7 +37,7 @@ class WinnerController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/api/events/{id}/winners")
-    PageOf<Ballots.Winner> winners(@PathVariable UUID id, @Valid Paging paging) {
+    PageOf<BallotRepository.Winner> winners(@PathVariable UUID id, @Valid Paging paging) {
         paging.refuseAfter();
         var sale = known.get(id);
         if (!sale.isBallot()) {

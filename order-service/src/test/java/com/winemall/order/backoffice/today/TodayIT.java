@@ -3,8 +3,8 @@ package com.winemall.order.backoffice.today;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.order.OrderServiceTest;
-import com.winemall.order.backoffice.statement.MoneyMovements;
-import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository;
+import com.winemall.order.backoffice.statement.MoneyMovementRepository.Sales;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
@@ -34,7 +34,7 @@ class TodayIT {
     TodayIT(
             JdbcClient jdbc,
             Supplier<PaymentMode> mode,
-            MoneyMovements money,
+            MoneyMovementRepository money,
             WorkloadRepository workload,
             CurrentSettings settings,
             PlatformTransactionManager transactions) {

@@ -6,7 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.order.OrderServiceTest;
-import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.BuyerRepository;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -19,10 +19,10 @@ class AccountBlocksIT {
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
     private final CustomerId customer = new CustomerId(UUID.randomUUID());
-    private final AccountBlocks blocks;
-    private final Buyers buyers;
+    private final AccountBlockRepository blocks;
+    private final BuyerRepository buyers;
 
-    AccountBlocksIT(AccountBlocks blocks, Buyers buyers) {
+    AccountBlocksIT(AccountBlockRepository blocks, BuyerRepository buyers) {
         this.blocks = blocks;
         this.buyers = buyers;
     }

@@ -3,7 +3,7 @@ package com.winemall.order.sales.allocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.BuyerRepository;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -28,10 +28,10 @@ class SuggestionTest {
         assertThat(Suggestion.divide(10, spent(600, 300), 2)).containsExactly(2, 2);
     }
 
-    private static List<Buyers.Buyer> spent(long... amounts) {
+    private static List<BuyerRepository.Buyer> spent(long... amounts) {
         return Arrays.stream(amounts)
                 .mapToObj(amount ->
-                        new Buyers.Buyer(
+                        new BuyerRepository.Buyer(
                                 new CustomerId(UUID.randomUUID()), amount, 1, Instant.EPOCH))
                 .toList();
     }

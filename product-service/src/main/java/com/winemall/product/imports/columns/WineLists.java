@@ -23,13 +23,13 @@ public class WineLists {
 
     private static final Phrases OTHER_PRICES = new Phrases(WordLists.read("other-prices"));
 
-    private final RememberedAnswers remembered;
+    private final RememberedAnswerRepository remembered;
     private final ColumnChoices choices;
     private final CurrentSettings settings;
     private final Clock clock;
 
     WineLists(
-            RememberedAnswers remembered,
+            RememberedAnswerRepository remembered,
             ColumnChoices choices,
             CurrentSettings settings,
             Clock clock) {

@@ -2,7 +2,7 @@ package com.winemall.product.imports.plan;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.NewProduct;
-import com.winemall.product.catalogue.ProductUsage;
+import com.winemall.product.catalogue.ProductUsageRepository;
 import com.winemall.product.imports.plan.ImportResult.ChangedCell;
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
@@ -28,7 +28,7 @@ public class ImportRules {
     private final Predicate<ProductId> isOfferedOrOrdered;
 
     @Autowired
-    ImportRules(ProductSheet sheet, ProductUsage usage) {
+    ImportRules(ProductSheet sheet, ProductUsageRepository usage) {
         this(sheet, usage::existFor);
     }
 

@@ -4,7 +4,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.catalogue.ProductFields;
-import com.winemall.product.catalogue.ProductRows;
+import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.spreadsheets.CsvWriter;
 import jakarta.validation.Validator;
 import java.io.IOException;
@@ -65,11 +65,11 @@ public class ProductSheet {
     /// zeros and be saved with an exponent.
     private static final int DIGITS_MAX = 15;
 
-    private final ProductRows products;
+    private final ProductRowRepository products;
     private final ProductFields reader;
     private final JsonMapper json;
 
-    public ProductSheet(ProductRows products, Validator validator, JsonMapper json) {
+    public ProductSheet(ProductRowRepository products, Validator validator, JsonMapper json) {
         this.products = products;
 
         this.json = json.rebuild().enable(MapperFeature.ALLOW_COERCION_OF_SCALARS).build();

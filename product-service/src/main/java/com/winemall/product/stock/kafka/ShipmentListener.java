@@ -9,8 +9,8 @@ import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.product.stock.OpenOrders;
-import com.winemall.product.stock.OpenOrders.Progress;
+import com.winemall.product.stock.OpenOrderRepository;
+import com.winemall.product.stock.OpenOrderRepository.Progress;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Instant;
 import java.util.List;
@@ -28,9 +28,9 @@ class ShipmentListener extends BatchListener<OrderEvent> {
     private static final Set<Class<? extends Message>> TYPES =
             Set.of(OrderShipped.class, OrderCollected.class, ShipmentWithdrawn.class);
 
-    private final OpenOrders orders;
+    private final OpenOrderRepository orders;
 
-    ShipmentListener(OpenOrders orders) {
+    ShipmentListener(OpenOrderRepository orders) {
         super(Topics.ORDER_EVENTS, "shipments");
         this.orders = orders;
     }

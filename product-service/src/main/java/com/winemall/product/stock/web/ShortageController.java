@@ -10,9 +10,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ShortageController {
 
-    private final StockQueries queries;
+    private final StockQueryRepository queries;
 
-    ShortageController(StockQueries queries) {
+    ShortageController(StockQueryRepository queries) {
         this.queries = queries;
     }
 
@@ -28,7 +28,7 @@ class ShortageController {
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @GetMapping("/api/products/shortages")
-    List<StockQueries.StockShortage> shortages() {
+    List<StockQueryRepository.StockShortage> shortages() {
         return queries.shortages();
     }
 }

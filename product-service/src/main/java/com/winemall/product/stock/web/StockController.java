@@ -4,12 +4,12 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.stock.CorrectStockHandler;
-import com.winemall.product.stock.MovementAuthors;
-import com.winemall.product.stock.OpenOrders;
+import com.winemall.product.stock.MovementAuthorRepository;
+import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.ReceiveStockHandler;
 import com.winemall.product.stock.StockMovement;
-import com.winemall.product.stock.web.StockQueries.MovementView;
-import com.winemall.product.stock.web.StockQueries.StockView;
+import com.winemall.product.stock.web.StockQueryRepository.MovementView;
+import com.winemall.product.stock.web.StockQueryRepository.StockView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -48,22 +48,22 @@ import org.springframework.web.bind.annotation.RestController;
 class StockController {
 
     private final TransactionTemplate transaction;
-    private final MovementAuthors authors;
+    private final MovementAuthorRepository authors;
     private final ReceiveStockHandler receiving;
     private final CorrectStockHandler correcting;
-    private final OpenOrders openOrders;
+    private final OpenOrderRepository openOrders;
     private final Idempotency idempotency;
-    private final StockQueries queries;
+    private final StockQueryRepository queries;
     private final Clock clock;
 
     StockController(
             TransactionTemplate transaction,
-            MovementAuthors authors,
+            MovementAuthorRepository authors,
             ReceiveStockHandler receiving,
             CorrectStockHandler correcting,
-            OpenOrders openOrders,
+            OpenOrderRepository openOrders,
             Idempotency idempotency,
-            StockQueries queries,
+            StockQueryRepository queries,
             Clock clock) {
         this.transaction = transaction;
         this.authors = authors;

@@ -10,10 +10,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class BankController {
 
-    private final PaymentIntents payments;
+    private final PaymentIntentRepository payments;
     private final PaymentWebhooks webhooks;
 
-    BankController(PaymentIntents payments, PaymentWebhooks webhooks) {
+    BankController(PaymentIntentRepository payments, PaymentWebhooks webhooks) {
         this.payments = payments;
         this.webhooks = webhooks;
     }

@@ -25,13 +25,13 @@ class CheckoutController {
             "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; frame-ancestors"
                     + " 'none'";
 
-    private final CheckoutSessions sessions;
+    private final CheckoutSessionRepository sessions;
     private final CheckoutSettings settings;
     private final PaymentWebhooks webhooks;
     private final Behaviour behaviour;
 
     CheckoutController(
-            CheckoutSessions sessions,
+            CheckoutSessionRepository sessions,
             CheckoutSettings settings,
             PaymentWebhooks webhooks,
             Behaviour behaviour) {

@@ -28,11 +28,11 @@ class PaymentIntentController {
     private static final Duration SLOW = Duration.ofSeconds(3);
     private static final int PAGE_MAX = 1000;
 
-    private final PaymentIntents payments;
+    private final PaymentIntentRepository payments;
     private final Behaviour behaviour;
     private final Delays delays;
 
-    PaymentIntentController(PaymentIntents payments, Behaviour behaviour, Delays delays) {
+    PaymentIntentController(PaymentIntentRepository payments, Behaviour behaviour, Delays delays) {
         this.payments = payments;
         this.behaviour = behaviour;
         this.delays = delays;
@@ -105,7 +105,7 @@ class PaymentIntentController {
     }
 
     @GetMapping("/payment-changes")
-    PaymentIntents.Changes changes(
+    PaymentIntentRepository.Changes changes(
             @RequestParam Instant from,
             @RequestParam Instant until,
             @RequestParam(defaultValue = "") String cursor) {
@@ -113,11 +113,11 @@ class PaymentIntentController {
     }
 
     @GetMapping("/ledger")
-    PaymentIntents.Totals ledger() {
+    PaymentIntentRepository.Totals ledger() {
         return payments.totals();
     }
 
-    private PaymentIntents.Answer move(String id, String key, MoneyMovement movement) {
+    private PaymentIntentRepository.Answer move(String id, String key, MoneyMovement movement) {
         PaymentIntent.checkId("id", id);
         IdempotencyKeys.checkKey(key);
         var answer = payments.move(key, id, movement);

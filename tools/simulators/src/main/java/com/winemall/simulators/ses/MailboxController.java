@@ -24,9 +24,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/messages")
 class MailboxController {
 
-    private final Emails emails;
+    private final EmailRepository emails;
 
-    MailboxController(Emails emails) {
+    MailboxController(EmailRepository emails) {
         this.emails = emails;
     }
 
@@ -37,7 +37,7 @@ class MailboxController {
             @RequestParam(defaultValue = "") String to,
             @RequestParam(defaultValue = "") String subject,
             @RequestParam(defaultValue = "0") int offset,
-            @RequestParam(defaultValue = "" + Emails.EMAILS_MAX) int limit) {
+            @RequestParam(defaultValue = "" + EmailRepository.EMAILS_MAX) int limit) {
         check("offset", offset, 0);
         check("limit", limit, 1);
         // An unencoded + in the query arrives as a space, which no address contains.
@@ -80,8 +80,8 @@ class MailboxController {
 
     private static void check(String parameter, int value, int min) {
         InvalidParameter.unless(
-                value >= min && value <= Emails.EMAILS_MAX,
+                value >= min && value <= EmailRepository.EMAILS_MAX,
                 parameter,
-                "must be from " + min + " to " + Emails.EMAILS_MAX);
+                "must be from " + min + " to " + EmailRepository.EMAILS_MAX);
     }
 }

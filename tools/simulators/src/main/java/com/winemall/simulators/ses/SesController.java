@@ -20,12 +20,12 @@ import tools.jackson.databind.JsonNode;
 @RestController
 class SesController {
 
-    private final Emails emails;
+    private final EmailRepository emails;
     private final Feedback feedback;
     private final Behaviour behaviour;
     private final Clock clock;
 
-    SesController(Emails emails, Feedback feedback, Behaviour behaviour, Clock clock) {
+    SesController(EmailRepository emails, Feedback feedback, Behaviour behaviour, Clock clock) {
         this.emails = emails;
         this.feedback = feedback;
         this.behaviour = behaviour;

@@ -29,7 +29,7 @@ class Production {
     /// A change of the production time takes effect within this time.
     private static final Duration STEP = Duration.ofMillis(50);
 
-    private final ProductionOrders orders;
+    private final ProductionOrderRepository orders;
     private final SignedCallback customer;
     private final Delays delays;
     private final AtomicReference<ProductionSettings> settings =
@@ -38,7 +38,7 @@ class Production {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     Production(
-            ProductionOrders orders, Customer mall, JsonMapper json, Clock clock, Delays delays) {
+            ProductionOrderRepository orders, Customer mall, JsonMapper json, Clock clock, Delays delays) {
         var callback = new Callback(mall.deliveriesTo(), Long.MAX_VALUE);
         this.orders = orders;
         this.customer = new SignedCallback(callback, mall.deliveriesSecret(), json, clock);

@@ -24,14 +24,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ProductionOrderController {
 
-    private final ProductionOrders orders;
+    private final ProductionOrderRepository orders;
     private final Production production;
     private final Behaviour behaviour;
     private final SettingsChange change;
     private final Clock clock;
 
     ProductionOrderController(
-            ProductionOrders orders,
+            ProductionOrderRepository orders,
             Production production,
             Behaviour behaviour,
             SettingsChange change,

@@ -22,7 +22,7 @@ class DataLossDetector extends Worker {
     private static final Logger log = LoggerFactory.getLogger(DataLossDetector.class);
 
     private final DataLosses dataLosses;
-    private final DataLossTables tables;
+    private final DataLossRepository tables;
     private final PublishedHeartbeats published;
     private final String service;
     private final Semaphore unpublished = new Semaphore(0);
@@ -32,7 +32,7 @@ class DataLossDetector extends Worker {
 
     DataLossDetector(
             DataLosses dataLosses,
-            DataLossTables tables,
+            DataLossRepository tables,
             PublishedHeartbeats published,
             Environment environment) {
         super("heartbeats");

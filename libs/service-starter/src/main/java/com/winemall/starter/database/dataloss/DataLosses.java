@@ -1,7 +1,7 @@
 package com.winemall.starter.database.dataloss;
 
 import com.winemall.starter.IdGenerator;
-import com.winemall.starter.database.dataloss.DataLossTables.Written;
+import com.winemall.starter.database.dataloss.DataLossRepository.Written;
 import com.winemall.starter.database.dataloss.Heartbeat.Writer;
 import com.winemall.starter.secret.Sha256;
 import io.micrometer.core.instrument.Gauge;
@@ -32,7 +32,7 @@ public class DataLosses {
 
     private static final Logger log = LoggerFactory.getLogger(DataLosses.class);
 
-    private final DataLossTables tables;
+    private final DataLossRepository tables;
     private final TransactionOperations transaction;
     private final UUID instance;
     private final AtomicLong numbers = new AtomicLong();
@@ -42,7 +42,7 @@ public class DataLosses {
     private volatile boolean isStartChecked;
 
     DataLosses(
-            DataLossTables tables,
+            DataLossRepository tables,
             TransactionOperations transaction,
             IdGenerator ids,
             MeterRegistry meters) {

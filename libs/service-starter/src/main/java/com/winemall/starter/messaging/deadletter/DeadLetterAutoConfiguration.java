@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Import;
     DeadLetterController.class,
     DeadLetterGauges.class,
     DeadLetterHandler.class,
-    DeadLetterTable.class,
+    DeadLetterRepository.class,
     DeadLetterWriter.class,
     WaitingLettersEndpoint.class
 })

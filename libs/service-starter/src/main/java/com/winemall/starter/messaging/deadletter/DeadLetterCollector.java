@@ -17,9 +17,9 @@ final class DeadLetterCollector implements RecordListener {
     private static final Logger log = LoggerFactory.getLogger(DeadLetterCollector.class);
 
     private final List<String> topics;
-    private final DeadLetterTable table;
+    private final DeadLetterRepository table;
 
-    DeadLetterCollector(ObjectProvider<PollListener<?>> listeners, DeadLetterTable table) {
+    DeadLetterCollector(ObjectProvider<PollListener<?>> listeners, DeadLetterRepository table) {
         this.topics = listeners.orderedStream().map(DeadRecord::topicFor).toList();
         this.table = table;
     }

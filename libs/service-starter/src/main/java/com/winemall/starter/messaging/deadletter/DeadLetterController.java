@@ -2,7 +2,7 @@ package com.winemall.starter.messaging.deadletter;
 
 import com.winemall.starter.messaging.deadletter.DeadLetter.Outcome;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Status;
-import com.winemall.starter.messaging.deadletter.DeadLetterTable.Search;
+import com.winemall.starter.messaging.deadletter.DeadLetterRepository.Search;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -22,12 +22,12 @@ class DeadLetterController implements DeadLetterApi {
     private static final Problem WRONG_STATUS =
             new Problem("WRONG_STATUS", 409, "The dead letter was already redriven or discarded");
 
-    private final DeadLetterTable table;
+    private final DeadLetterRepository table;
     private final DeadLetterHandler handler;
     private final String service;
 
     DeadLetterController(
-            DeadLetterTable table, DeadLetterHandler handler, Environment environment) {
+            DeadLetterRepository table, DeadLetterHandler handler, Environment environment) {
         this.table = table;
         this.handler = handler;
         this.service = environment.getRequiredProperty("spring.application.name");

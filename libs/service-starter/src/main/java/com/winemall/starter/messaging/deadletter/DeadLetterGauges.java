@@ -15,12 +15,12 @@ import org.springframework.beans.factory.ObjectProvider;
 /// Number of waiting dead letters of each consumer. Reports 0, too, so that an alert can resolve.
 class DeadLetterGauges {
 
-    private final DeadLetterTable table;
+    private final DeadLetterRepository table;
     private final List<Tags> consumers;
     private final MultiGauge deadLetters;
 
     DeadLetterGauges(
-            DeadLetterTable table,
+            DeadLetterRepository table,
             ObjectProvider<PollListener<?>> listeners,
             PolledGauges gauges,
             MeterRegistry meters) {

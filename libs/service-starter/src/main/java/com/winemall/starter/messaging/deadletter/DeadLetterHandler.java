@@ -19,14 +19,14 @@ final class DeadLetterHandler {
 
     private static final Logger log = LoggerFactory.getLogger(DeadLetterHandler.class);
 
-    private final DeadLetterTable table;
+    private final DeadLetterRepository table;
     private final PollConsumers consumers;
     private final Outbox outbox;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     DeadLetterHandler(
-            DeadLetterTable table,
+            DeadLetterRepository table,
             PollConsumers consumers,
             Outbox outbox,
             TransactionOperations transaction,

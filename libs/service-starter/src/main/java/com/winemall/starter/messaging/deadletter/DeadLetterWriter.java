@@ -17,12 +17,12 @@ import org.springframework.transaction.annotation.Transactional;
 /// to a consumer, like any other.
 public class DeadLetterWriter {
 
-    private final DeadLetterTable table;
+    private final DeadLetterRepository table;
     private final MessageCodec codec;
     private final IdGenerator ids;
     private final Clock clock;
 
-    DeadLetterWriter(DeadLetterTable table, MessageCodec codec, IdGenerator ids, Clock clock) {
+    DeadLetterWriter(DeadLetterRepository table, MessageCodec codec, IdGenerator ids, Clock clock) {
         this.table = table;
         this.codec = codec;
         this.ids = ids;

@@ -10,9 +10,9 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 @ConditionalOnAvailableEndpoint(endpoint = WaitingLettersEndpoint.class)
 class WaitingLettersEndpoint implements WaitingLettersApi {
 
-    private final DeadLetterTable table;
+    private final DeadLetterRepository table;
 
-    WaitingLettersEndpoint(DeadLetterTable table) {
+    WaitingLettersEndpoint(DeadLetterRepository table) {
         this.table = table;
     }
 

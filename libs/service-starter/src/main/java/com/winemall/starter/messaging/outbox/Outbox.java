@@ -14,11 +14,11 @@ import org.springframework.transaction.annotation.Transactional;
 /// `IllegalTransactionStateException` without one.
 public class Outbox {
 
-    private final OutboxTable table;
+    private final OutboxRepository table;
     private final OutboxSender sender;
     private final RushDetector rush;
 
-    Outbox(OutboxTable table, OutboxSender sender, RushDetector rush) {
+    Outbox(OutboxRepository table, OutboxSender sender, RushDetector rush) {
         this.table = table;
         this.sender = sender;
         this.rush = rush;

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Import;
     Outbox.class,
     OutboxSender.class,
     OutboxSweeper.class,
-    OutboxTable.class,
+    OutboxRepository.class,
     ResendWatermarkFactory.class,
     RushDetector.class
 })

@@ -29,7 +29,7 @@ final class OutboxSender extends Worker {
     /// Sent rows are deleted after this delay.
     private static final Duration DELETION_DELAY = Duration.ofMillis(200);
 
-    private final OutboxTable table;
+    private final OutboxRepository table;
     private final MessagePublisher publisher;
     private final OutboxLimits limits;
     private final RushDetector rush;
@@ -45,7 +45,7 @@ final class OutboxSender extends Worker {
     private long lastDeletion = System.nanoTime();
 
     OutboxSender(
-            OutboxTable table, MessagePublisher publisher, OutboxLimits limits, RushDetector rush) {
+            OutboxRepository table, MessagePublisher publisher, OutboxLimits limits, RushDetector rush) {
         super("outbox");
         this.table = table;
         this.publisher = publisher;

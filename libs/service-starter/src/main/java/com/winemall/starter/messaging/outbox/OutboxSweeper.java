@@ -14,14 +14,14 @@ class OutboxSweeper implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSweeper.class);
 
-    private final OutboxTable table;
+    private final OutboxRepository table;
     private final OutboxSender sender;
     private final OutboxLimits limits;
 
-    private volatile OutboxTable.Depth depth = new OutboxTable.Depth(0, 0, Duration.ZERO);
+    private volatile OutboxRepository.Depth depth = new OutboxRepository.Depth(0, 0, Duration.ZERO);
 
     OutboxSweeper(
-            OutboxTable table, OutboxSender sender, OutboxLimits limits, MeterRegistry meters) {
+            OutboxRepository table, OutboxSender sender, OutboxLimits limits, MeterRegistry meters) {
         this.table = table;
         this.sender = sender;
         this.limits = limits;

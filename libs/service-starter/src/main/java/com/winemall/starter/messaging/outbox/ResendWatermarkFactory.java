@@ -34,14 +34,14 @@ public final class ResendWatermarkFactory implements DisposableBean {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final Backlog NONE = () -> true;
 
-    private final OutboxTable outbox;
+    private final OutboxRepository outbox;
     private final KafkaAdmin kafka;
     private final Clock clock;
     private final Set<SagaConsumer> denied = ConcurrentHashMap.newKeySet();
     private @Nullable Admin admin;
     private boolean isClosed;
 
-    ResendWatermarkFactory(OutboxTable outbox, KafkaAdmin kafka, Clock clock) {
+    ResendWatermarkFactory(OutboxRepository outbox, KafkaAdmin kafka, Clock clock) {
         this.outbox = outbox;
         this.kafka = kafka;
         this.clock = clock;

@@ -21,11 +21,11 @@ public class Idempotency {
 
     private static final String ANONYMOUS = "anybody";
 
-    private final StoredAnswers answers;
+    private final IdempotencyKeyRepository answers;
     private final TransactionOperations transaction;
     private final JsonMapper json;
 
-    Idempotency(StoredAnswers answers, TransactionOperations transaction, JsonMapper json) {
+    Idempotency(IdempotencyKeyRepository answers, TransactionOperations transaction, JsonMapper json) {
         this.answers = answers;
         this.transaction = transaction;
         this.json = json;

@@ -7,5 +7,5 @@ import org.springframework.context.annotation.Import;
 
 /// Provides [Idempotency].
 @AutoConfiguration(after = TransactionAutoConfiguration.class)
-@Import({Idempotency.class, PersonalDataEraser.class, StoredAnswers.class})
+@Import({Idempotency.class, PersonalDataEraser.class, IdempotencyKeyRepository.class})
 public class IdempotencyAutoConfiguration {}

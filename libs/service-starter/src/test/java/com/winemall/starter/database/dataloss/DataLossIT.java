@@ -229,7 +229,7 @@ class DataLossIT {
         }
 
         Instance(PublishedHeartbeats published) {
-            var tables = new DataLossTables(jdbc);
+            var tables = new DataLossRepository(jdbc);
             this.published = published;
             dataLosses = new DataLosses(tables, transaction, UUID::randomUUID, meters);
             detector =

@@ -28,7 +28,7 @@ class DeadLetterRetentionIT {
         add(jdbc, 1, "WAITING", 91);
 
         new Housekeeping(List.of(), jdbc, Clock.systemUTC())
-                .tidy(new DeadLetterTable(jdbc, UUID::randomUUID));
+                .tidy(new DeadLetterRepository(jdbc, UUID::randomUUID));
 
         assertThat(jdbc.sql("select status from dead_letter").query(String.class).list())
                 .containsExactlyInAnyOrder("REDRIVEN", "WAITING");

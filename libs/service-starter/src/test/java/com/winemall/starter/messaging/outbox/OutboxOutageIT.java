@@ -303,8 +303,8 @@ class OutboxOutageIT {
         return messages.stream().map(Outgoing::id).toList();
     }
 
-    private OutboxTable table(OutboxLimits limits) {
-        return new OutboxTable(jdbc, codec, clock, limits);
+    private OutboxRepository table(OutboxLimits limits) {
+        return new OutboxRepository(jdbc, codec, clock, limits);
     }
 
     private static OutboxLimits limits(int queueMax, int attemptsMax) {

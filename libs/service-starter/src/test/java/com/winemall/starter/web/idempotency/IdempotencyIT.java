@@ -30,7 +30,7 @@ class IdempotencyIT {
     @Autowired private Housekeeping housekeeping;
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
-    private final StoredAnswers answers;
+    private final IdempotencyKeyRepository answers;
     private final Http anna;
     private final Http bert;
 
@@ -40,7 +40,7 @@ class IdempotencyIT {
     IdempotencyIT(
             JdbcClient jdbc,
             TransactionOperations transaction,
-            StoredAnswers answers,
+            IdempotencyKeyRepository answers,
             @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.transaction = transaction;
@@ -220,13 +220,13 @@ class IdempotencyIT {
         TestClock.RUNNING.advance(Duration.ofMinutes(2));
         with(anna, recent).post("/effects", effect(1));
 
-        TestClock.RUNNING.advance(StoredAnswers.KEPT_FOR.minusMinutes(1));
+        TestClock.RUNNING.advance(IdempotencyKeyRepository.KEPT_FOR.minusMinutes(1));
 
         assertThat(with(anna, recent).post("/effects", effect(1)).status()).isEqualTo(201);
         assertThat(created()).as("the recent one was replayed").isEqualTo(2);
         assertThat(with(anna, key).post("/effects", effect(1)).body()).isNotEqualTo(old.body());
         assertThat(created()).as("the old one is new again").isEqualTo(3);
-        assertThat(StoredAnswers.KEPT_FOR).isGreaterThanOrEqualTo(Duration.ofHours(24));
+        assertThat(IdempotencyKeyRepository.KEPT_FOR).isGreaterThanOrEqualTo(Duration.ofHours(24));
     }
 
     @Test

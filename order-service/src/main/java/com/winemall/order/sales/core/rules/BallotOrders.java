@@ -6,7 +6,7 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.sales.core.ballot.BallotLot;
-import com.winemall.order.sales.core.ballot.BallotRecords;
+import com.winemall.order.sales.core.ballot.BallotRecordRepository;
 import com.winemall.order.sales.core.sale.BallotTerms;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class BallotOrders {
 
     private final LockedOffer offer;
-    private final BallotRecords records;
+    private final BallotRecordRepository records;
     private final int pageSize;
     private final List<Integer> unwanted;
     private final Optional<BallotOutcomes> outcomes;

@@ -3,8 +3,8 @@ package com.winemall.order.sales.core.rules;
 import com.winemall.contracts.CancelReason;
 import com.winemall.order.sales.core.ballot.BallotFileKind;
 import com.winemall.order.sales.core.ballot.BallotLot;
-import com.winemall.order.sales.core.ballot.BallotRecords;
-import com.winemall.order.sales.core.ballot.BallotRecords.FollowedLot;
+import com.winemall.order.sales.core.ballot.BallotRecordRepository;
+import com.winemall.order.sales.core.ballot.BallotRecordRepository.FollowedLot;
 import com.winemall.order.sales.core.ballot.LotOutcome;
 import com.winemall.order.sales.core.ballot.LotOutcome.Stage;
 import com.winemall.order.sales.core.ballot.OutcomeFile;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class BallotOutcomes {
 
     private final LockedOffer offer;
-    private final BallotRecords records;
+    private final BallotRecordRepository records;
     private final Instant now;
     private final BallotFile file;
     private final List<OutcomeFile.Wine> wines;

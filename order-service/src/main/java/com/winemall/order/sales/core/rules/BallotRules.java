@@ -1,6 +1,6 @@
 package com.winemall.order.sales.core.rules;
 
-import com.winemall.order.sales.core.ballot.BallotRecords;
+import com.winemall.order.sales.core.ballot.BallotRecordRepository;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.sale.SaleRefusal;
@@ -157,7 +157,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
         return false;
     }
 
-    private BallotRecords records() {
+    private BallotRecordRepository records() {
         return sale.offer.first().records.ballot();
     }
 }

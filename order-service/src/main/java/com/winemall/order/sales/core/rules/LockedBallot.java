@@ -9,7 +9,7 @@ import com.winemall.order.sales.core.ballot.Ballot.Step;
 import com.winemall.order.sales.core.ballot.BallotEntry;
 import com.winemall.order.sales.core.ballot.BallotFileKind;
 import com.winemall.order.sales.core.ballot.BallotLot;
-import com.winemall.order.sales.core.ballot.BallotRecords;
+import com.winemall.order.sales.core.ballot.BallotRecordRepository;
 import com.winemall.order.sales.core.sale.BallotTerms;
 import com.winemall.order.sales.core.sale.Beacon;
 import com.winemall.order.sales.core.sale.SaleTimes;
@@ -38,7 +38,7 @@ public final class LockedBallot {
 
     private final LockedOffer offer;
     private final LockedSale first;
-    private final BallotRecords records;
+    private final BallotRecordRepository records;
     private final BallotTerms terms;
     private final PageSizes sizes;
     private final ListSigner signer;

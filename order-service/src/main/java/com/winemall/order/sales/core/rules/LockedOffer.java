@@ -16,11 +16,11 @@ public final class LockedOffer {
 
     final AllocationMails listMails = new AllocationMails(this);
 
-    private final Function<SaleId, SaleRecords> records;
+    private final Function<SaleId, SaleRecordRepository> records;
     private List<LockedSale> items;
     private List<LockedSale> removed = List.of();
 
-    public LockedOffer(Offer stored, Function<SaleId, SaleRecords> records, SaleContext context) {
+    public LockedOffer(Offer stored, Function<SaleId, SaleRecordRepository> records, SaleContext context) {
         this.records = records;
         items =
                 stored.items().stream()

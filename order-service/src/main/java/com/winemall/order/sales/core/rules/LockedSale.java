@@ -29,7 +29,7 @@ public final class LockedSale {
     final SaleId id;
     final Instant now;
     final SaleContext context;
-    final SaleRecords records;
+    final SaleRecordRepository records;
     final SaleEffects effects = new SaleEffects();
 
     private final Sale stored;
@@ -54,7 +54,7 @@ public final class LockedSale {
     @Nullable Instant dueAt;
     @Nullable Instant deletedAt;
 
-    LockedSale(LockedOffer offer, Sale stored, SaleRecords records, SaleContext context) {
+    LockedSale(LockedOffer offer, Sale stored, SaleRecordRepository records, SaleContext context) {
         this.offer = offer;
         this.stored = stored;
         this.records = records;

@@ -66,7 +66,7 @@ class BallotTest {
     private static final Beacon.Value ROUND = new Beacon.Value(7, "ab", "51");
 
     private final StoredSale records = StoredSale.planned(SaleKind.RELEASE);
-    private final StoredBallot tables = records.ballot();
+    private final InMemoryBallotRecordRepository tables = records.ballot();
     private final List<Order> orders = new ArrayList<>();
     private final List<SaleNotice> notices = new ArrayList<>();
     private final List<SaleNotice> announcements = new ArrayList<>();

@@ -165,7 +165,7 @@ class ReleaseRulesTest {
     void the_oldest_requests_get_one_unit_each_in_turn_within_their_limits() {
         var stored = open(RELEASE);
         stored.openRequests.addAll(List.of(request(KIM, 9), request(LEE, 1)));
-        stored.unitsLeft = new SaleRecords.UnitsLeft(5, false);
+        stored.unitsLeft = new SaleRecordRepository.UnitsLeft(5, false);
         stored.unitsAllowed = 3;
 
         stored.ended();
@@ -186,7 +186,7 @@ class ReleaseRulesTest {
     void a_request_of_a_customer_who_may_not_order_has_had_its_turn() {
         var stored = open(RELEASE);
         stored.openRequests.add(request(KIM, 2));
-        stored.unitsLeft = new SaleRecords.UnitsLeft(5, false);
+        stored.unitsLeft = new SaleRecordRepository.UnitsLeft(5, false);
         stored.unitsAllowed = 0;
 
         stored.ended();
@@ -199,10 +199,10 @@ class ReleaseRulesTest {
     void open_requests_wait_for_units_only_while_some_may_come_back() {
         var stored = open(RELEASE);
         stored.openRequests.add(request(KIM, 2));
-        stored.unitsLeft = new SaleRecords.UnitsLeft(0, true);
+        stored.unitsLeft = new SaleRecordRepository.UnitsLeft(0, true);
 
         assertThat(stored.ended().sale.status()).isEqualTo(SaleStatus.SETTLED);
-        stored.unitsLeft = new SaleRecords.UnitsLeft(0, false);
+        stored.unitsLeft = new SaleRecordRepository.UnitsLeft(0, false);
         assertThat(stored.whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
         assertThat(stored.decidedRequests).isEmpty();
     }

@@ -62,7 +62,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A sale and its records in memory. Each call is one transaction, as with `SaleChanges`.
-public final class StoredSale implements SaleRecords, ReleasePools {
+public final class StoredSale implements SaleRecordRepository, ReleasePools {
 
     public static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     public static final Instant END = NOON.plusSeconds(3_600);
@@ -95,8 +95,8 @@ public final class StoredSale implements SaleRecords, ReleasePools {
     /// The order of a lot is unpaid and has all its units unless it is listed here.
     final Map<OrderId, WonOrder> wonOrders = new HashMap<>();
 
-    private final StoredBallot ballot =
-            new StoredBallot(lot ->
+    private final InMemoryBallotRecordRepository ballot =
+            new InMemoryBallotRecordRepository(lot ->
                     wonOrders.getOrDefault(
                             lot.orderId(),
                             new WonOrder(
@@ -333,7 +333,7 @@ public final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     @Override
-    public StoredBallot ballot() {
+    public InMemoryBallotRecordRepository ballot() {
         return ballot;
     }
 

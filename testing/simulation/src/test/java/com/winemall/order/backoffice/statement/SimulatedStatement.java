@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Does what [MoneyMovements] does, for rows in memory. It is in this package to reach the real
+/// Does what [MoneyMovementRepository] does, for rows in memory. It is in this package to reach the real
 /// [PaidOrder].
 public final class SimulatedStatement {
 

@@ -1,0 +1,186 @@
+package com.winemall.coupon.redemption;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.coupon.campaign.CouponTerms;
+import com.winemall.coupon.code.NormalizedCode;
+import com.winemall.coupon.redemption.Redemption.State;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Redemptions in PostgreSQL: three statements for a batch of any size. The lateral joins force an
+/// index lookup for each key; for `= any(:keys)` the planner scans the whole table while it is
+/// small.
+@Repository
+class RedemptionRepository {
+
+    private final JdbcClient jdbc;
+
+    RedemptionRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Locks the coupons, and reads the redemptions of these orders and of all orders that use the
+    /// coupons. The second statement sees what was committed while the first one waited for its
+    /// locks.
+    RedemptionBatch load(Set<NormalizedCode> codes, Set<OrderId> orders, Instant now) {
+        var coupons = lockCoupons(codes);
+        return new RedemptionBatch(now, coupons, redemptionsOf(coupons, orders));
+    }
+
+    /// A revoked coupon is read as one that expired long ago, so that an instance whose clock is
+    /// behind refuses it, too.
+    private List<AssignedCoupon> lockCoupons(Set<NormalizedCode> codes) {
+        return jdbc.sql(
+                        """
+                        select coupon.code, coupon.customer_id, campaign.discount_type,
+                               campaign.discount_value, campaign.discount_max,
+                               campaign.minimum_subtotal, campaign.valid_from,
+                               case when campaign.revoked_at is null then campaign.valid_until
+                                   else 'epoch' end as valid_until
+                        from unnest(:codes::text[]) as asked (code)
+                        cross join lateral (
+                            select code, customer_id, campaign_id
+                            from coupon
+                            where coupon.code_hash = sha256(asked.code::bytea)
+                              and coupon.state = 'ASSIGNED'
+                            for no key update) coupon
+                        join campaign on campaign.id = coupon.campaign_id
+                        """)
+                .param("codes", texts(new TreeSet<>(codes), NormalizedCode::symbols))
+                .query(RedemptionRepository::coupon)
+                .list();
+    }
+
+    private List<Redemption> redemptionsOf(List<AssignedCoupon> coupons, Set<OrderId> orders) {
+        return jdbc.sql(
+                        """
+                        select redemption.order_id, redemption.coupon_code, redemption.state,
+                               redemption.discount, redemption.problem, redemption.redeemed_at
+                        from unnest(:orders::uuid[]) as asked (order_id)
+                        cross join lateral (
+                            select order_id, coupon_code, state, discount, problem, redeemed_at
+                            from redemption
+                            where redemption.order_id = asked.order_id
+                            offset 0) redemption
+                        union all
+                        select redemption.order_id, redemption.coupon_code, redemption.state,
+                               redemption.discount, redemption.problem, redemption.redeemed_at
+                        from unnest(:codes::text[]) as asked (code)
+                        cross join lateral (
+                            select order_id, coupon_code, state, discount, problem, redeemed_at
+                            from redemption
+                            where redemption.coupon_code = asked.code
+                              and redemption.state = 'REDEEMED'
+                            offset 0) redemption
+                        """)
+                .param("orders", texts(orders, OrderId::value))
+                .param("codes", texts(coupons, AssignedCoupon::code))
+                .query(RedemptionRepository::redemption)
+                .list();
+    }
+
+    /// The only change of an existing row is from redeemed to returned. Any other conflict means
+    /// that another instance is handling the same order.
+    ///
+    /// @throws OptimisticLockingFailureException if another instance has handled one of the orders
+    ///   in the meantime; a retry reads its result
+    void store(RedemptionBatch batch, Instant now) {
+        // Returned coupons are written first, because another order of this batch may redeem the
+        // same coupon.
+        var rows =
+                batch.changed().stream()
+                        .sorted(Comparator.comparing(row -> row.state() instanceof State.Redeemed))
+                        .toList();
+        if (rows.isEmpty()) {
+            return;
+        }
+        int stored =
+                jdbc.sql(
+                                """
+                                insert into redemption (order_id, coupon_code, state, discount,
+                                                        problem, redeemed_at, updated_at)
+                                select *, :now
+                                from unnest(:orders::uuid[], :codes::text[], :states::text[],
+                                            :discounts::bigint[], :problems::text[],
+                                            :redeemedAts::timestamptz[])
+                                on conflict (order_id) do update
+                                set state = excluded.state, updated_at = excluded.updated_at
+                                where redemption.state = 'REDEEMED'
+                                  and excluded.state = 'RETURNED'
+                                """)
+                        .param("now", utc(now))
+                        .param("orders", texts(rows, Redemption::orderId))
+                        .param("codes", texts(rows, Redemption::code))
+                        .param("states", texts(rows, row -> nameOf(row.state())))
+                        .param("discounts", redeemed(rows, State.Redeemed::discount))
+                        .param("problems", texts(rows, RedemptionRepository::problemOf))
+                        .param("redeemedAts", redeemed(rows, State.Redeemed::since))
+                        .update();
+        if (stored != rows.size()) {
+            throw new OptimisticLockingFailureException(
+                    (rows.size() - stored) + " orders were handled by another instance");
+        }
+    }
+
+    private static String nameOf(State state) {
+        return switch (state) {
+            case State.Redeemed _ -> "REDEEMED";
+            case State.Returned _ -> "RETURNED";
+            case State.Refused _ -> "REFUSED";
+        };
+    }
+
+    private static @Nullable CouponProblem problemOf(Redemption redemption) {
+        return redemption.state() instanceof State.Refused(var problem) ? problem : null;
+    }
+
+    private static @Nullable String[] redeemed(
+            List<Redemption> rows, Function<State.Redeemed, Object> column) {
+        return texts(rows, row -> row.redeemed() == null ? null : column.apply(row.redeemed()));
+    }
+
+    private static Redemption redemption(ResultSet row, int number) throws SQLException {
+        var code = row.getString("coupon_code");
+        return new Redemption(
+                new OrderId(row.getObject("order_id", UUID.class)),
+                code == null ? null : new NormalizedCode(code),
+                state(row));
+    }
+
+    private static State state(ResultSet row) throws SQLException {
+        var since = instantOrNull(row, "redeemed_at");
+        var redeemed = since == null ? null : new State.Redeemed(row.getLong("discount"), since);
+        return switch (row.getString("state")) {
+            case "REDEEMED" -> Objects.requireNonNull(redeemed);
+            case "RETURNED" -> new State.Returned(redeemed);
+            case "REFUSED" -> new State.Refused(CouponProblem.valueOf(row.getString("problem")));
+            case String other ->
+                    throw new IllegalStateException("unknown redemption state " + other);
+        };
+    }
+
+    private static AssignedCoupon coupon(ResultSet row, int number) throws SQLException {
+        return new AssignedCoupon(
+                new NormalizedCode(row.getString("code")),
+                new CustomerId(row.getObject("customer_id", UUID.class)),
+                CouponTerms.read(row));
+    }
+}

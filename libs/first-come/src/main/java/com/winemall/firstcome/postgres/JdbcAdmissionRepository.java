@@ -1,0 +1,423 @@
+package com.winemall.firstcome.postgres;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.longs;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionRow;
+import com.winemall.firstcome.pool.AdmissionState;
+import com.winemall.firstcome.pool.ItemKey;
+import com.winemall.firstcome.pool.PoolSequences;
+import com.winemall.firstcome.pool.UnsyncedEnd;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The table `place`.
+public class JdbcAdmissionRepository {
+
+    private static final String COLUMNS =
+            """
+            select pool_id, ticket, person, reference, request, quantity, state, number, arrived_at,
+                   admitted_at, code, up_to, given_back, item
+            from place
+            """;
+
+    /// The units of an unsynced row that are back in PostgreSQL and not yet in Redis.
+    private static final String UNTOLD_UNITS =
+            "case when state in ('RELEASED', 'REFUSED') then quantity else given_back end - told_back";
+
+    private final JdbcClient jdbc;
+
+    JdbcAdmissionRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Returns the rows with the tickets of these admissions, and all waiting or admitted rows of
+    /// the same people. These are two joins, because for one join with `or` PostgreSQL compares
+    /// each admission with all rows of its pool.
+    public List<AdmissionRow> related(Collection<Admission> admissions) {
+        return jdbc.sql(
+                        """
+                        %1$s
+                        join unnest(:pools::uuid[], :tickets) as asked (pool_id, ticket)
+                            using (pool_id, ticket)
+                        union
+                        %1$s
+                        join unnest(:pools::uuid[], :people::uuid[]) as asked (pool_id, person)
+                            using (pool_id, person)
+                        where state in ('WAITING', 'ADMITTED')
+                        """
+                                .formatted(COLUMNS))
+                .param("pools", texts(admissions, Admission::poolId))
+                .param("tickets", longs(admissions, Admission::ticket))
+                .param("people", texts(admissions, Admission::person))
+                .query(JdbcAdmissionRepository::readRow)
+                .list();
+    }
+
+    public void save(Collection<AdmissionRow> rows, Instant now) {
+        jdbc.sql(
+                        """
+                        insert into place (pool_id, ticket, person, reference, request, quantity,
+                            state, number, from_queue, arrived_at, admitted_at, ended_at, code,
+                            untold_epoch, up_to, item)
+                        select pool_id, ticket, person, reference, request, quantity, state,
+                            number, from_queue, arrived_at, admitted_at,
+                            case when state in ('LEFT', 'REFUSED') then :now::timestamptz end,
+                            code,
+                            case when state = 'REFUSED'
+                                then (select epoch from pool where pool.pool_id = written.pool_id)
+                            end,
+                            up_to, item
+                        from unnest(:pools::uuid[], :tickets, :people::uuid[], :references::uuid[],
+                            :requests, :quantities, :states, :numbers::bigint[], :fromWaitlist,
+                            :arrived::timestamptz[], :admitted::timestamptz[], :codes, :upTo, :items)
+                            as written (pool_id, ticket, person, reference, request, quantity,
+                                state, number, from_queue, arrived_at, admitted_at, code, up_to, item)
+                        on conflict (pool_id, ticket) do update
+                        set state = excluded.state, number = excluded.number,
+                            from_queue = excluded.from_queue, admitted_at = excluded.admitted_at,
+                            ended_at = excluded.ended_at, code = excluded.code,
+                            untold_epoch = excluded.untold_epoch, quantity = excluded.quantity
+                        """)
+                .param("now", now.toString())
+                .param("pools", texts(rows, row -> row.admission().poolId()))
+                .param("tickets", longs(rows, row -> row.admission().ticket()))
+                .param("people", texts(rows, row -> row.admission().person()))
+                .param("references", texts(rows, row -> row.admission().reference()))
+                .param("requests", texts(rows, row -> row.admission().request()))
+                .param("quantities", ints(rows, row -> row.admission().quantity()))
+                .param("states", texts(rows, AdmissionRow::state))
+                .param("numbers", texts(rows, row -> row.admission().number()))
+                .param("fromWaitlist", booleans(rows, row -> row.admission().fromWaitlist()))
+                .param("arrived", texts(rows, row -> row.admission().arrivedAt()))
+                .param("admitted", texts(rows, row -> row.admission().admittedAt()))
+                .param("codes", texts(rows, AdmissionRow::code))
+                .param("items", ints(rows, row -> row.admission().item()))
+                .param("upTo", ints(rows, row -> row.admission().upTo()))
+                .update();
+    }
+
+    /// Ends the admissions that are in one of the states `from`. Only the first line of each gets
+    /// the code, so that its end is counted once.
+    public List<UnsyncedEnd> end(
+            Collection<UUID> references,
+            List<AdmissionState> from,
+            AdmissionState to,
+            String code,
+            Instant now) {
+        return jdbc.sql(
+                        """
+                        update place
+                        set state = :to, ended_at = :now::timestamptz,
+                            code = case when exists (select from place line
+                                                     where line.reference = place.reference
+                                                       and line.item < place.item)
+                                        then '' else :code end,
+                            untold_epoch = pool.epoch
+                        from pool
+                        where reference = any(:references::uuid[]) and place.state = any(:from)
+                          and pool.pool_id = place.pool_id
+                        returning place.pool_id, ticket, person, place.quantity, place.state, code,
+                            untold_epoch, given_back, item
+                        """)
+                .param("references", texts(references, reference -> reference))
+                .param("from", texts(from, state -> state))
+                .param("to", to.name())
+                .param("code", code)
+                .param("now", now.toString())
+                .query(JdbcAdmissionRepository::readEnd)
+                .list();
+    }
+
+    /// Lowers the units that held or sold admissions keep. A code that Redis has counted is
+    /// removed, so that a rebuild does not count it again.
+    ///
+    /// @return the units that have come back, by their item
+    public Map<ItemKey, Long> reduce(Map<UUID, Map<UUID, Integer>> kept) {
+        record Line(UUID reference, UUID itemId, int units) {}
+        List<Line> lines = new ArrayList<>();
+        kept.forEach((reference, items) ->
+                items.forEach((itemId, left) -> lines.add(new Line(reference, itemId, left))));
+        Map<ItemKey, Long> units = new HashMap<>();
+        jdbc.sql(
+                        """
+                        update place
+                        set given_back = was.quantity - kept, untold_epoch = pool.epoch,
+                            code = case when was.untold_epoch is null then '' else was.code end
+                        from unnest(:references::uuid[], :items::uuid[], :kept)
+                            as reduced (reference, item_id, kept)
+                        join pool_item using (item_id)
+                        join place as was using (reference, pool_id, item)
+                        join pool using (pool_id)
+                        where place.reference = was.reference and place.item = was.item
+                          and was.state in ('ADMITTED', 'SOLD')
+                          and was.quantity - was.given_back > kept
+                        returning place.pool_id, place.item, place.given_back - was.given_back as units
+                        """)
+                .param("references", texts(lines, Line::reference))
+                .param("items", texts(lines, Line::itemId))
+                .param("kept", ints(lines, Line::units))
+                .query(row -> {
+                    units.merge(readItem(row), row.getLong("units"), Long::sum);
+                });
+        return units;
+    }
+
+    /// Takes all people out of the waitlists of the settled items.
+    public List<Admission> endWaiting(UUID poolId, Instant now) {
+        return jdbc.sql(
+                        """
+                        update place
+                        set state = 'LEFT', code = 'unserved', ended_at = :now::timestamptz
+                        where pool_id = :id and state = 'WAITING'
+                          and item in (select item from pool_item where pool_id = :id and state = 'SETTLED')
+                        returning pool_id, ticket, person, reference, request, quantity, state,
+                            number, arrived_at, admitted_at, code, up_to, item
+                        """)
+                .param("id", poolId)
+                .param("now", now.toString())
+                .query(JdbcAdmissionRepository::readAdmission)
+                .list();
+    }
+
+    public List<UUID> poolsOf(Collection<UUID> references) {
+        return jdbc.sql(
+                        """
+                        select distinct pool_id from place where reference = any(:references::uuid[])
+                        """)
+                .param("references", texts(references, reference -> reference))
+                .query((row, _) -> row.getObject("pool_id", UUID.class))
+                .list();
+    }
+
+    public List<Admission> ofReference(UUID reference) {
+        return jdbc.sql(COLUMNS + "where reference = :reference order by item")
+                .param("reference", reference)
+                .query(JdbcAdmissionRepository::readAdmission)
+                .list();
+    }
+
+    /// Returns the person's latest admission that is waiting, admitted or sold.
+    ///
+    /// @param item the item position; null for any
+    public Optional<AdmissionRow> ofPerson(UUID poolId, UUID person, @Nullable Integer item) {
+        return jdbc.sql(
+                        COLUMNS
+                                + """
+                                where pool_id = :id and person = :person
+                                  and item = coalesce(:item::integer, item)
+                                  and state in ('WAITING', 'ADMITTED', 'SOLD')
+                                order by ticket desc limit 1
+                                """)
+                .param("id", poolId)
+                .param("person", person)
+                .param("item", item)
+                .query(JdbcAdmissionRepository::readRow)
+                .optional();
+    }
+
+    /// Returns the admissions numbered above `after`, in order, including sold and released ones.
+    /// It exceeds the limit to return all lines of the last number.
+    public List<Admission> admitted(UUID poolId, long after, int limit) {
+        return jdbc.sql(
+                        COLUMNS
+                                + """
+                                where pool_id = :id and number > :after
+                                order by number fetch first (:limit) rows with ties
+                                """)
+                .param("id", poolId)
+                .param("after", after)
+                .param("limit", limit)
+                .query(JdbcAdmissionRepository::readAdmission)
+                .list();
+    }
+
+    /// Returns the admissions that a rebuild restores in Redis, in the order of their tickets.
+    public List<AdmissionRow> current(UUID poolId, long after, int limit) {
+        return jdbc.sql(
+                        COLUMNS
+                                + """
+                                where pool_id = :id and ticket > :after
+                                  and state in ('WAITING', 'ADMITTED', 'SOLD')
+                                order by ticket limit :limit
+                                """)
+                .param("id", poolId)
+                .param("after", after)
+                .param("limit", limit)
+                .query(JdbcAdmissionRepository::readRow)
+                .list();
+    }
+
+    public PoolSequences last(UUID poolId) {
+        return jdbc.sql(
+                        """
+                        select coalesce(max(ticket), 0) as ticket, coalesce(max(number), 0) as number
+                        from place where pool_id = :id
+                        """)
+                .param("id", poolId)
+                .query(RecordMapper.of(PoolSequences.class))
+                .single();
+    }
+
+    /// Returns when the last person with a ticket arrived. All lotteries until then are closed.
+    public Instant lastArrival(UUID poolId) {
+        return jdbc.sql(
+                        "select coalesce(max(arrived_at), 'epoch') as at from place where pool_id = :id")
+                .param("id", poolId)
+                .query((row, _) -> instant(row, "at"))
+                .single();
+    }
+
+    /// Returns what [#last] would be if no ticket and no number were left out.
+    public PoolSequences counts(UUID poolId) {
+        return jdbc.sql(
+                        "select count(*) as ticket, count(distinct number) as number from place where pool_id = :id")
+                .param("id", poolId)
+                .query(RecordMapper.of(PoolSequences.class))
+                .single();
+    }
+
+    public List<UnsyncedEnd> unsynced(UUID poolId, int limit) {
+        return jdbc.sql(
+                        """
+                        select pool_id, item, ticket, person, quantity, state, code, untold_epoch, given_back
+                        from place where pool_id = :id and untold_epoch is not null
+                        order by ended_at, ticket limit :limit
+                        """)
+                .param("id", poolId)
+                .param("limit", limit)
+                .query(JdbcAdmissionRepository::readEnd)
+                .list();
+    }
+
+    public List<UUID> poolsWithUnsynced() {
+        return jdbc.sql("select distinct pool_id from place where untold_epoch is not null")
+                .query((row, _) -> row.getObject("pool_id", UUID.class))
+                .list();
+    }
+
+    /// Records that Redis has applied these ends. An admission that has changed again meanwhile
+    /// stays unsynced.
+    public void synced(List<UnsyncedEnd> ends) {
+        jdbc.sql(
+                        """
+                        update place
+                        set told_back = greatest(told_back, synced.given_back),
+                            untold_epoch = case when place.state <> synced.state
+                                                  or place.given_back <> synced.given_back
+                                                then untold_epoch end
+                        from unnest(:pools::uuid[], :tickets, :states, :givenBack)
+                            as synced (pool_id, ticket, state, given_back)
+                        where place.pool_id = synced.pool_id and place.ticket = synced.ticket
+                        """)
+                .param("pools", texts(ends, UnsyncedEnd::poolId))
+                .param("tickets", longs(ends, UnsyncedEnd::ticket))
+                .param("states", texts(ends, UnsyncedEnd::state))
+                .param("givenBack", ints(ends, UnsyncedEnd::givenBack))
+                .update();
+    }
+
+    public void allSynced(UUID poolId) {
+        jdbc.sql(
+                        "update place set untold_epoch = null, told_back = given_back where pool_id = :id and untold_epoch is not null")
+                .param("id", poolId)
+                .update();
+    }
+
+    /// Reads all admissions of these pools. Items without admissions are missing in the result.
+    public Map<ItemKey, Sums> sums(Collection<UUID> poolIds) {
+        Map<ItemKey, Sums> sums = new HashMap<>();
+        jdbc.sql(
+                        """
+                        select pool_id, item,
+                               coalesce(sum(quantity - given_back) filter (where state = 'ADMITTED'), 0) as held,
+                               coalesce(sum(quantity - given_back) filter (where state = 'SOLD'), 0) as sold,
+                               count(*) filter (where state = 'WAITING') as waiting,
+                               coalesce(sum(%s) filter (where untold_epoch is not null), 0) as unsynced
+                        from place where pool_id = any(:ids::uuid[])
+                        group by pool_id, item
+                        """
+                                .formatted(UNTOLD_UNITS))
+                .param("ids", texts(poolIds, id -> id))
+                .query(row -> {
+                    sums.put(readItem(row), RecordMapper.read(row, Sums.class));
+                });
+        return sums;
+    }
+
+    /// Released units that Redis still counts as held or sold.
+    public long unsyncedUnits(UUID poolId, int item) {
+        return jdbc.sql(
+                        """
+                        select coalesce(sum(%s), 0) from place
+                        where pool_id = :id and item = :item and untold_epoch is not null
+                        """
+                                .formatted(UNTOLD_UNITS))
+                .param("id", poolId)
+                .param("item", item)
+                .query(Long.class)
+                .single();
+    }
+
+    private static ItemKey readItem(ResultSet row) throws SQLException {
+        return new ItemKey(row.getObject("pool_id", UUID.class), row.getInt("item"));
+    }
+
+    private static Admission readAdmission(ResultSet row, int number) throws SQLException {
+        return new Admission(
+                row.getObject("pool_id", UUID.class),
+                row.getInt("item"),
+                row.getLong("ticket"),
+                row.getObject("person", UUID.class),
+                row.getObject("reference", UUID.class),
+                row.getString("request"),
+                row.getInt("quantity"),
+                row.getInt("up_to"),
+                row.getObject("number", Long.class),
+                instant(row, "arrived_at"),
+                instantOrNull(row, "admitted_at"));
+    }
+
+    private static AdmissionRow readRow(ResultSet row, int number) throws SQLException {
+        return new AdmissionRow(
+                readAdmission(row, number),
+                AdmissionState.valueOf(row.getString("state")),
+                row.getString("code"),
+                row.getInt("given_back"));
+    }
+
+    private static UnsyncedEnd readEnd(ResultSet row, int number) throws SQLException {
+        return new UnsyncedEnd(
+                row.getObject("pool_id", UUID.class),
+                row.getInt("item"),
+                row.getLong("ticket"),
+                row.getObject("person", UUID.class),
+                row.getInt("quantity"),
+                row.getInt("given_back"),
+                AdmissionState.valueOf(row.getString("state")),
+                row.getString("code"),
+                row.getInt("untold_epoch"));
+    }
+
+    /// @param unsynced the released units that Redis still counts as held or sold
+    public record Sums(long held, long sold, long waiting, long unsynced) {
+
+        public static final Sums NONE = new Sums(0, 0, 0, 0);
+    }
+}

@@ -1,0 +1,142 @@
+package com.winemall.starter.database.dataloss;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.starter.database.dataloss.Heartbeat.Writer;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The tables `database_identity`, `database_mark` and `database_rewind`.
+class DataLossRepository {
+
+    private final JdbcClient jdbc;
+
+    DataLossRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    UUID identity() {
+        return jdbc.sql("select id from database_identity").query(UUID.class).single();
+    }
+
+    boolean hasHeartbeats() {
+        return jdbc.sql("select exists (select from database_mark)").query(Boolean.class).single();
+    }
+
+    /// Writes a heartbeat, provided that the database has an earlier one.
+    ///
+    /// @param earlier the heartbeat that must exist; null to write unconditionally
+    /// @return empty if the earlier heartbeat is lost
+    Optional<Written> beat(UUID instance, Writer writer, long number, @Nullable Heartbeat earlier) {
+        return jdbc.sql(
+                        """
+                        insert into database_mark (instance, writer, number)
+                        select :instance, :writer, :number
+                        where :earlierInstance::uuid is null or exists (
+                            select from database_mark
+                            where instance = :earlierInstance::uuid and writer = :earlierWriter
+                              and number >= :earlierNumber)
+                        on conflict (instance, writer) do update
+                        set number = greatest(database_mark.number, excluded.number),
+                            marked_at = excluded.marked_at
+                        returning marked_at,
+                            exists (select from database_rewind where resolved_at is null) as is_rewound,
+                            (select max(noticed_at) from database_rewind) as last_rewind_at
+                        """)
+                .param("instance", instance)
+                .param("writer", writer.name())
+                .param("number", number)
+                .param("earlierInstance", earlier == null ? null : earlier.instance())
+                .param("earlierWriter", earlier == null ? "" : earlier.writer().name())
+                .param("earlierNumber", earlier == null ? 0L : earlier.number())
+                .query((row, _) ->
+                        new Written(
+                                new Heartbeat(instance, writer, number, instant(row, "marked_at")),
+                                row.getBoolean("is_rewound"),
+                                instantOrNull(row, "last_rewind_at")))
+                .optional();
+    }
+
+    boolean has(Heartbeat heartbeat) {
+        return jdbc.sql(
+                        """
+                        select exists (
+                            select from database_mark
+                            where instance = :instance and writer = :writer and number >= :number)
+                        """)
+                .param("instance", heartbeat.instance())
+                .param("writer", heartbeat.writer().name())
+                .param("number", heartbeat.number())
+                .query(Boolean.class)
+                .single();
+    }
+
+    Optional<Instant> lastNoticedAt() {
+        return jdbc.sql("select noticed_at from database_rewind order by noticed_at desc limit 1")
+                .query((row, _) -> instant(row, "noticed_at"))
+                .optional();
+    }
+
+    /// Removes the heartbeats of instances that stopped so long ago that Kafka has forgotten them,
+    /// too.
+    void removeOldHeartbeats() {
+        jdbc.sql(
+                        """
+                        delete from database_mark where instance in (
+                            select instance from database_mark
+                            group by instance having max(marked_at) < now() - interval '90 days')
+                        """)
+                .update();
+    }
+
+    void recordLossOf(Heartbeat lost) {
+        jdbc.sql("select record_rewind(:at)")
+                .param("at", utc(lost.at()))
+                .query((_, _) -> true)
+                .single();
+    }
+
+    Optional<DataLoss> open() {
+        return jdbc.sql(
+                        "select id, lost_after, noticed_at from database_rewind where resolved_at is null")
+                .query(RecordMapper.of(DataLoss.class))
+                .optional();
+    }
+
+    List<DataLoss> newestFirst() {
+        return jdbc.sql(
+                        "select id, lost_after, noticed_at from database_rewind order by noticed_at desc")
+                .query(RecordMapper.of(DataLoss.class))
+                .list();
+    }
+
+    /// A data loss that is resolved already keeps its first resolution.
+    ///
+    /// @return whether there is such a data loss
+    boolean resolve(UUID id, String actor, String reason) {
+        return jdbc.sql(
+                                """
+                                update database_rewind
+                                set resolved_at = coalesce(resolved_at, now()),
+                                    resolved_by = coalesce(resolved_by, :actor),
+                                    reason = coalesce(reason, :reason)
+                                where id = :id
+                                """)
+                        .param("id", id)
+                        .param("actor", actor)
+                        .param("reason", reason)
+                        .update()
+                == 1;
+    }
+
+    /// @param hasOpenLoss whether a data loss is open
+    /// @param lastLossAt when the last data loss was noticed, even if it is resolved
+    record Written(Heartbeat heartbeat, boolean hasOpenLoss, @Nullable Instant lastLossAt) {}
+}

@@ -1,0 +1,146 @@
+package com.winemall.starter.web.idempotency;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.bytes;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/// The table `idempotency_key`.
+public class IdempotencyKeyRepository implements RetentionPolicyProvider {
+
+    /// The API promises to remember a key for one day; the second day is a safety margin.
+    static final Duration KEPT_FOR = Duration.ofDays(2);
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    IdempotencyKeyRepository(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    /// Locks the key until the end of the caller's transaction.
+    ///
+    /// @return false if another transaction has the lock
+    @Transactional(propagation = Propagation.MANDATORY)
+    public boolean tryLock(IdempotencyKey key) {
+        return jdbc.sql(
+                        """
+                        select pg_try_advisory_xact_lock(
+                                   hashtextextended(:person || ' ' || :key, 7301))
+                        """)
+                .param("person", key.person())
+                .param("key", key.value())
+                .query(Boolean.class)
+                .single();
+    }
+
+    public Optional<StoredAnswer> find(IdempotencyKey key) {
+        return findAll(List.of(key)).stream().findAny();
+    }
+
+    /// Omits keys that have no stored response.
+    public List<StoredAnswer> findAll(Collection<IdempotencyKey> keys) {
+        if (keys.isEmpty()) {
+            return List.of();
+        }
+        // The limit keeps the planner from scanning a table that it believes to be small.
+        return jdbc.sql(
+                        """
+                        select person, key, fingerprint, status, location, body
+                        from unnest(:people::text[], :keys::text[]) as wanted (person, key)
+                        cross join lateral (
+                            select fingerprint, status, location, body
+                            from idempotency_key stored
+                            where stored.person = wanted.person and stored.key = wanted.key
+                            limit 1
+                        ) as answer
+                        """)
+                .param("people", texts(keys, IdempotencyKey::person))
+                .param("keys", texts(keys, IdempotencyKey::value))
+                .query(IdempotencyKeyRepository::answer)
+                .list();
+    }
+
+    /// Stores the responses in the transaction that creates what they describe. Keys that already
+    /// have a response are skipped.
+    ///
+    /// @return the keys that were new
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Set<IdempotencyKey> addNew(Collection<StoredAnswer> answers) {
+        if (answers.isEmpty()) {
+            return Set.of();
+        }
+        return new HashSet<>(
+                jdbc.sql(
+                                """
+                                insert into idempotency_key (person, key, fingerprint, status,
+                                                             location, body, created_at)
+                                select *, :now::timestamptz
+                                from unnest(:people::text[], :keys::text[], :fingerprints::bytea[],
+                                            :statuses::integer[], :locations::text[],
+                                            :bodies::text[])
+                                on conflict do nothing
+                                returning person, key
+                                """)
+                        .param("people", texts(answers, answer -> answer.key().person()))
+                        .param("keys", texts(answers, answer -> answer.key().value()))
+                        .param("fingerprints", bytes(answers, StoredAnswer::fingerprint))
+                        .param("statuses", ints(answers, StoredAnswer::status))
+                        .param("locations", texts(answers, StoredAnswer::location))
+                        .param("bodies", texts(answers, StoredAnswer::body))
+                        .param("now", utc(clock.instant()))
+                        .query((row, _) ->
+                                new IdempotencyKey(row.getString("person"), row.getString("key")))
+                        .list());
+    }
+
+    /// Removes responses that [#addNew] stored in this transaction, for requests that were
+    /// rejected: the same request may succeed later.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void remove(Collection<IdempotencyKey> keys) {
+        if (keys.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        delete from idempotency_key
+                        where (person, key) in (
+                            select person, key
+                            from unnest(:people::text[], :keys::text[]) as unused (person, key))
+                        """)
+                .param("people", texts(keys, IdempotencyKey::person))
+                .param("keys", texts(keys, IdempotencyKey::value))
+                .update();
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("idempotency_key", "created_at < :before", KEPT_FOR));
+    }
+
+    private static StoredAnswer answer(ResultSet row, int number) throws SQLException {
+        return new StoredAnswer(
+                new IdempotencyKey(row.getString("person"), row.getString("key")),
+                row.getBytes("fingerprint"),
+                row.getInt("status"),
+                row.getString("location"),
+                row.getString("body"));
+    }
+}

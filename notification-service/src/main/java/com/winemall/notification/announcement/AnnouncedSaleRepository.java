@@ -1,0 +1,113 @@
+package com.winemall.notification.announcement;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The table `announced_sale`, and the times that the mails about these sales have named.
+@Repository
+class AnnouncedSaleRepository {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private final JdbcClient jdbc;
+
+    AnnouncedSaleRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Records that mails with this content are leaving.
+    void follow(SaleId sale, NoticeMail.Announcement content) {
+        jdbc.sql(
+                        """
+                        insert into announced_sale (id, content, checked)
+                        values (:id, :content::json, false)
+                        on conflict (id) do update set checked = false
+                        """)
+                .param("id", sale.value())
+                .param("content", JSON.writeValueAsString(content))
+                .update();
+    }
+
+    List<Listed> all() {
+        return jdbc.sql("select id, moves from announced_sale")
+                .query(RecordMapper.of(Listed.class))
+                .list();
+    }
+
+    Optional<Followed> lock(SaleId sale) {
+        return jdbc.sql(
+                        "select content, moves, checked from announced_sale where id = :id for update")
+                .param("id", sale.value())
+                .query(RecordMapper.of(Followed.class))
+                .optional();
+    }
+
+    void store(Followed followed) {
+        jdbc.sql(
+                        """
+                        update announced_sale
+                        set content = :content::json, moves = :moves, checked = :checked
+                        where id = :id
+                        """)
+                .param("id", followed.sale().id().value())
+                .param("content", JSON.writeValueAsString(followed.content()))
+                .param("moves", followed.moves())
+                .param("checked", followed.checked())
+                .update();
+    }
+
+    void forget(SaleId sale) {
+        jdbc.sql("delete from announced_sale where id = :id").param("id", sale.value()).update();
+    }
+
+    /// Returns what the last announcement or correction that may have reached each customer says
+    /// about the sale.
+    List<Told> told(Followed followed) {
+        return jdbc.sql(
+                        """
+                        select distinct on (customer_id) customer_id as customer, facts -> 'sale' as sale
+                        from mail
+                        where cause = any(array(
+                                  select id || '/announcement' from announcement
+                                  where draft ->> 'eventId' = :id
+                                  union all
+                                  select :id || '/correction/' || generate_series(0, :moves)))
+                          and kind = 'ANNOUNCEMENT' and status in ('SENDING', 'SENT', 'IN_DOUBT')
+                          and facts ->> 'sale' is not null
+                        order by customer_id, coalesce(sent_at, handed_at) desc nulls first
+                        """)
+                .param("id", followed.sale().id().toString())
+                .param("moves", followed.moves())
+                .query(RecordMapper.of(Told.class))
+                .list();
+    }
+
+    /// @param moves how often the times of the sale had changed when it was listed
+    record Listed(SaleId id, int moves) {}
+
+    /// @param content the email content, with the sale as last seen
+    /// @param moves how often the times of the sale have changed
+    /// @param checked false if emails may have been sent since the last comparison with the sale
+    record Followed(NoticeMail.Announcement content, int moves, boolean checked) {
+
+        AnnouncedSale sale() {
+            return Objects.requireNonNull(content.sale());
+        }
+
+        /// Returns the cause of the corrections that name the present times.
+        String cause() {
+            return sale().id() + "/correction/" + moves;
+        }
+    }
+
+    record Told(CustomerId customer, AnnouncedSale sale) {}
+}

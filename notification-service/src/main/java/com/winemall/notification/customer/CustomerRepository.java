@@ -1,0 +1,128 @@
+package com.winemall.notification.customer;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.database.jdbc.SqlArrays.longs;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.CustomerGroupId;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.AdvertisingDecision;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The table `customer`, which is this service's read model of the members.
+@Repository
+class CustomerRepository {
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    CustomerRepository(JdbcClient jdbc, Clock clock) {
+        this.clock = clock;
+        this.jdbc = jdbc;
+    }
+
+    /// Stores the customers whose versions are newer than the stored ones.
+    ///
+    /// @param customers each at most once
+    Changed store(Collection<StoredCustomer> customers) {
+        Set<CustomerId> reachable = new HashSet<>();
+        Set<CustomerId> left = new HashSet<>();
+        var now = clock.instant();
+        // The date of a renewal stays as long as the consent is the same.
+        jdbc.sql(
+                        """
+                        insert into customer (id, version, email, name, locale, has_left, groups,
+                                              unclaimed, unconfirmed, advertising_consent_at,
+                                              unsubscribe_token, consent_renewal_at, refuses_advertising,
+                                              minor)
+                        select id, version, email, name, locale, has_left, groups::uuid[],
+                               unclaimed, unconfirmed, consent_at, token, renewal_at, refuses, minor
+                        from unnest(:ids::uuid[], :versions::bigint[], :emails::text[],
+                                    :names::text[], :locales::text[], :lefts::boolean[],
+                                    :groups::text[], :unclaimed::boolean[], :unconfirmed::boolean[],
+                                    :consents::timestamptz[], :tokens::text[],
+                                    :renewals::timestamptz[], :refusals::boolean[], :minors::boolean[])
+                             as changed (id, version, email, name, locale, has_left, groups,
+                                         unclaimed, unconfirmed, consent_at, token, renewal_at, refuses, minor)
+                        order by id
+                        on conflict (id) do update
+                        set version = excluded.version,
+                            email = excluded.email,
+                            name = excluded.name,
+                            locale = excluded.locale,
+                            has_left = excluded.has_left,
+                            groups = excluded.groups,
+                            unclaimed = excluded.unclaimed,
+                            unconfirmed = excluded.unconfirmed,
+                            advertising_consent_at = excluded.advertising_consent_at,
+                            unsubscribe_token = excluded.unsubscribe_token,
+                            refuses_advertising = excluded.refuses_advertising,
+                            minor = excluded.minor,
+                            consent_renewal_at = case
+                                when customer.advertising_consent_at = excluded.advertising_consent_at
+                                then customer.consent_renewal_at
+                                else excluded.consent_renewal_at end
+                        where customer.version < excluded.version
+                        returning id, has_left
+                        """)
+                .param("ids", texts(customers, StoredCustomer::id))
+                .param("versions", longs(customers, StoredCustomer::version))
+                .param("emails", texts(customers, StoredCustomer::email))
+                .param("names", texts(customers, StoredCustomer::name))
+                .param("locales", texts(customers, StoredCustomer::locale))
+                .param("lefts", booleans(customers, StoredCustomer::hasLeft))
+                .param("groups", texts(customers, CustomerRepository::groupsAsArray))
+                .param(
+                        "unclaimed",
+                        booleans(customers, customer -> customer.membership().unclaimed()))
+                .param(
+                        "unconfirmed",
+                        booleans(customers, customer -> customer.membership().unconfirmed()))
+                .param("consents", ofConsent(customers, AdvertisingDecision::at))
+                .param("refusals", booleans(customers, StoredCustomer::refusesAdvertising))
+                .param("minors", booleans(customers, StoredCustomer::isMinor))
+                .param("tokens", ofConsent(customers, AdvertisingDecision::unsubscribeToken))
+                .param(
+                        "renewals",
+                        ofConsent(customers, consent -> ConsentRenewals.next(consent.at(), now)))
+                .query(row -> {
+                    var id = new CustomerId(row.getObject("id", UUID.class));
+                    (row.getBoolean("has_left") ? left : reachable).add(id);
+                });
+        return new Changed(reachable, left);
+    }
+
+    private static String groupsAsArray(StoredCustomer customer) {
+        return customer.membership().groups().stream()
+                .map(CustomerGroupId::toString)
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private static @Nullable String[] ofConsent(
+            Collection<StoredCustomer> customers, Function<AdvertisingDecision, Object> column) {
+        return texts(
+                customers,
+                customer -> Optional.ofNullable(customer.consent()).map(column).orElse(null));
+    }
+
+    /// Returns those of the customers who have deleted their accounts.
+    Set<CustomerId> whoLeft(Collection<CustomerId> customers) {
+        return jdbc.sql("select id from customer where id = any(:ids::uuid[]) and has_left")
+                .param("ids", texts(customers, id -> id))
+                .query((row, _) -> new CustomerId(row.getObject("id", UUID.class)))
+                .set();
+    }
+
+    /// The customers whose versions were newer.
+    record Changed(Set<CustomerId> reachable, Set<CustomerId> left) {}
+}

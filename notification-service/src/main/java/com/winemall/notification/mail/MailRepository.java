@@ -1,0 +1,173 @@
+package com.winemall.notification.mail;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.MailKind;
+import com.winemall.starter.IdGenerator;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Writes mails as rows of the table `mail`. [UnsentMailRepository] and [MailRecipientRepository] change them while
+/// they wait, and `MailClaimRepository` takes over when a mail is sent.
+@Repository
+public class MailRepository {
+
+    private final JdbcClient jdbc;
+    private final IdGenerator ids;
+    private final JsonMapper json = JsonMapper.builder().build();
+    private final Clock clock;
+
+    MailRepository(JdbcClient jdbc, IdGenerator ids, Clock clock) {
+        this.jdbc = jdbc;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// Returns the id for a mail that is about to be [written][#write].
+    public MailId newId() {
+        return new MailId(ids.next());
+    }
+
+    /// Writes mails in the transaction that makes their cause known, once for each kind, cause and
+    /// addressee. Rows are inserted in the order of their causes: instances that get the same
+    /// messages in a rebalance cannot deadlock. Their due times are a microsecond apart, so that
+    /// they are also claimed in that order.
+    ///
+    /// Staff are told of a cause only once, even if they have another address by the time that its
+    /// message arrives again.
+    ///
+    /// @return the mails that are new
+    public Set<MailId> write(Collection<Mail> mails) {
+        if (mails.isEmpty()) {
+            return Set.of();
+        }
+        return jdbc.sql(
+                        """
+                        insert into mail (id, kind, cause, told_by, told_version, customer_id,
+                                          address, language, facts, status, due_at, asked_at,
+                                          expires_at, created_at, priority)
+                        select wanted.id, wanted.kind, wanted.cause, wanted.told_by,
+                               wanted.told_version, wanted.customer_id, wanted.address,
+                               wanted.language,
+                               case when c.has_left then %s else wanted.facts end,
+                               case when %s then 'WITHDRAWN'
+                                    when wanted.address is not null then 'PENDING'
+                                    when c.id is null then 'WAITING_FOR_ADDRESS'
+                                    when c.has_left then 'RECIPIENT_LEFT'
+                                    else 'PENDING'
+                               end,
+                               coalesce(wanted.due_at, :now + row_number() over written * interval '1 microsecond'),
+                               coalesce(wanted.due_at, :now), wanted.expires_at, :now,
+                               case when wanted.customer_id is null then wanted.priority
+                                    when recent.mails + row_number() over (
+                                             partition by wanted.customer_id order by wanted.id)
+                                         > :share then :beyondShare
+                                    when c.unconfirmed is not false
+                                        then greatest(wanted.priority, :unconfirmed)
+                                    else wanted.priority
+                               end
+                        from unnest(:ids::uuid[], :kinds::text[], :causes::text[],
+                                    :sources::text[], :versions::bigint[], :customers::uuid[],
+                                    :addresses::text[], :languages::text[], :contents::json[],
+                                    :dues::timestamptz[], :expiries::timestamptz[],
+                                    :priorities::integer[])
+                             as wanted (id, kind, cause, told_by, told_version, customer_id,
+                                        address, language, facts, due_at, expires_at, priority)
+                        left join customer c on c.id = wanted.customer_id
+                        cross join lateral (
+                            select count(*) as mails
+                            from (select from mail
+                                  where customer_id = wanted.customer_id
+                                    and created_at > :now - interval '1 hour'
+                                  order by created_at desc
+                                  limit :share) as newest) as recent
+                        where (wanted.told_by is null or wanted.kind = any(:neverOutdated::text[])
+                               or not exists (select 1
+                                              from mail newer
+                                              where newer.cause = wanted.cause
+                                                and newer.told_by = wanted.told_by
+                                                and newer.told_version > wanted.told_version))
+                          and (wanted.address is null or wanted.language is not null
+                               or not exists (select 1 from mail told
+                                              where told.cause = wanted.cause and told.kind = wanted.kind))
+                        window written as (
+                            order by wanted.cause, wanted.told_version, wanted.customer_id, wanted.id)
+                        order by wanted.cause, wanted.told_version, wanted.customer_id, wanted.id
+                        on conflict on constraint mail_once_for_cause_and_addressee do nothing
+                        returning id
+                        """
+                                .formatted(
+                                        MailRetention.IMPERSONAL_FACTS,
+                                        OrderReminderRepository.isSettled("wanted", "0")))
+                .param("now", utc(clock.instant()))
+                .param("ids", texts(mails, Mail::id))
+                .param("kinds", texts(mails, Mail::kind))
+                .param("causes", texts(mails, Mail::cause))
+                .param("sources", ofSource(mails, Mail.Source::service))
+                .param("versions", ofSource(mails, Mail.Source::version))
+                .param("customers", texts(mails, mail -> customer(mail.to())))
+                .param("addresses", texts(mails, mail -> address(mail.to())))
+                .param("languages", texts(mails, mail -> language(mail.to())))
+                .param("contents", texts(mails, mail -> json.writeValueAsString(mail.content())))
+                .param("dues", ofSchedule(mails, Mail.Schedule::dueAt))
+                .param("expiries", ofSchedule(mails, Mail.Schedule::expiresAt))
+                .param("priorities", texts(mails, mail -> MailPriority.of(mail.kind()).rank))
+                .param("neverOutdated", texts(MailKind.NEVER_OUTDATED, MailKind::name))
+                .param("share", MailPriority.SHARE_PER_HOUR)
+                .param("beyondShare", MailPriority.BEYOND_SHARE.rank)
+                .param("unconfirmed", MailPriority.UNCONFIRMED.rank)
+                .query(MailRepository::id)
+                .set();
+    }
+
+    /// Stores what the provider reported about a mail after it was sent.
+    public void addFeedback(MailId id, String feedback) {
+        jdbc.sql("update mail set last_error = :feedback where id = :id")
+                .param("feedback", feedback)
+                .param("id", id.value())
+                .update();
+    }
+
+    public static MailId id(ResultSet row, int number) throws SQLException {
+        return new MailId(row.getObject("id", UUID.class));
+    }
+
+    private static @Nullable String[] ofSource(
+            Collection<Mail> mails, Function<Mail.Source, Object> column) {
+        return texts(mails, mail -> mail.source() == null ? null : column.apply(mail.source()));
+    }
+
+    private static @Nullable String[] ofSchedule(
+            Collection<Mail> mails, Function<Mail.Schedule, @Nullable Instant> column) {
+        return texts(mails, mail -> mail.schedule() == null ? null : column.apply(mail.schedule()));
+    }
+
+    private static @Nullable CustomerId customer(Addressee addressee) {
+        return addressee instanceof Addressee.Customer(var id) ? id : null;
+    }
+
+    private static @Nullable String address(Addressee addressee) {
+        return switch (addressee) {
+            case Addressee.Customer _ -> null;
+            case Addressee.Staff(var address) -> address;
+            case Addressee.Address(var address, _) -> address;
+        };
+    }
+
+    /// Returns null for customers and staff, whose language is looked up when the mail is sent.
+    private static @Nullable String language(Addressee addressee) {
+        return addressee instanceof Addressee.Address(_, var language) ? language.code() : null;
+    }
+}

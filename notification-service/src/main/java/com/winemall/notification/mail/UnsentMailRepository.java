@@ -1,0 +1,77 @@
+package com.winemall.notification.mail;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.MailKind;
+import java.util.Collection;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Withdraws, rewrites and deletes mails while they wait. [OrderReminderRepository] has the changes that
+/// follow from the course of an order.
+@Repository
+public class UnsentMailRepository {
+
+    /// Withdraws the mails that match the condition which is appended, unless the call to the
+    /// provider has begun.
+    static final String WITHDRAW =
+            """
+            update mail
+            set status = 'WITHDRAWN', claim = null
+            where handed_at is null and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
+            """;
+
+    private final JdbcClient jdbc;
+    private final JsonMapper json = JsonMapper.builder().build();
+
+    UnsentMailRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Withdraws a customer's unsent mails of one kind.
+    ///
+    /// @return how many were withdrawn
+    public int withdraw(CustomerId customer, MailKind kind, String causePrefix) {
+        return jdbc.sql(
+                        WITHDRAW
+                                + "and customer_id = :customer and kind = :kind"
+                                + " and starts_with(cause, :prefix)")
+                .param("customer", customer.value())
+                .param("kind", kind.name())
+                .param("prefix", causePrefix)
+                .update();
+    }
+
+    /// Withdraws all unsent mails about this cause.
+    public void withdrawAll(String cause) {
+        jdbc.sql(WITHDRAW + "and cause = :cause").param("cause", cause).update();
+    }
+
+    /// Replaces the content of the mails about this cause that still wait.
+    public void rewrite(String cause, MailContent content) {
+        jdbc.sql(
+                        "update mail set facts = :content::json where cause = :cause and status = 'PENDING'")
+                .param("cause", cause)
+                .param("content", json.writeValueAsString(content))
+                .update();
+    }
+
+    /// Deletes those of these mails that still wait. Unlike withdrawing them, this leaves room for
+    /// another mail about the same cause.
+    public void deleteWaiting(Collection<MailId> ids) {
+        if (ids.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        delete from mail
+                        where id = any(:ids::uuid[]) and status in ('WAITING_FOR_ADDRESS', 'PENDING')
+                          and not exists (select from mail_resend where mail_id = mail.id)
+                        """)
+                .param("ids", texts(ids, id -> id))
+                .update();
+    }
+}

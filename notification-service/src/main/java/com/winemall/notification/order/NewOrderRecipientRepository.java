@@ -1,0 +1,56 @@
+package com.winemall.notification.order;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The addresses of staff that get a mail for each paid order.
+@Repository
+class NewOrderRecipientRepository {
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    NewOrderRecipientRepository(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    List<String> all() {
+        return jdbc.sql("select address from new_order_recipient order by address")
+                .query((row, _) -> row.getString("address"))
+                .list();
+    }
+
+    /// Returns the time at which each address was added.
+    Map<String, Instant> addedAt() {
+        return jdbc
+                .sql("select address, since from new_order_recipient")
+                .query((row, _) -> Map.entry(row.getString("address"), instant(row, "since")))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    void replace(List<String> addresses) {
+        jdbc.sql(
+                        """
+                        with wanted as (select lower(unnest(:addresses::text[])) as address),
+                             removed as (delete from new_order_recipient
+                                         where address not in (select address from wanted))
+                        insert into new_order_recipient (address, since)
+                        select address, :now from wanted
+                        on conflict do nothing
+                        """)
+                .param("now", utc(clock.instant()))
+                .param("addresses", addresses.toArray(String[]::new))
+                .update();
+    }
+}

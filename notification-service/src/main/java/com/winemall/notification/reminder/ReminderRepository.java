@@ -1,0 +1,214 @@
+package com.winemall.notification.reminder;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.notification.reminder.ReminderPlan.Interested;
+import com.winemall.notification.reminder.ReminderPlan.Written;
+import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.tokens.Grade;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The tables `watched_release` and `release_reminder`.
+@Repository
+public class ReminderRepository {
+
+    /// The customers who want to hear of a release. A restock notice counts only if the customer
+    /// asked for it. One that followed from an order that was out of stock would make the reminder
+    /// advertising, which needs consent.
+    private static final String INTERESTED =
+            """
+            (select distinct on (customer_id) customer_id, since, grade, requested, openings, wine
+             from (select customer_id, since, grade, true as requested, openings, null::uuid as wine
+                   from release_reminder
+                   where release_id = :release
+                   union all
+                   select customer_id, since, 'STANDARD', false, null, product_id
+                   from restock_subscription
+                   where product_id = any(:wines::uuid[])
+                     and state = 'SUBSCRIBED' and ordered_at is null)
+                  as wanted
+             order by customer_id, requested desc, since) as interested
+            """;
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private final JdbcClient jdbc;
+
+    ReminderRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Returns whether any customer may be waiting to hear of a release.
+    boolean isAnyWanted() {
+        return jdbc.sql(
+                        """
+                        select exists (select from watched_release)
+                            or exists (select from restock_subscription
+                                       where state = 'SUBSCRIBED' and ordered_at is null)
+                        """)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// Stores the present state of a release, and locks its row against other instances. Customers
+    /// can still ask for reminders meanwhile.
+    void watch(SaleLookup release) {
+        jdbc.sql(
+                        """
+                        insert into watched_release (id, name, product_ids, last_opening, openings)
+                        values (:id, :name, :wines::uuid[], :lastOpening, :openings::json)
+                        on conflict (id) do update
+                        set name = excluded.name, product_ids = excluded.product_ids,
+                            last_opening = excluded.last_opening, openings = excluded.openings
+                        """)
+                .param("id", release.id().value())
+                .param("name", release.name())
+                .param("wines", texts(release.wines(), ProductId::value))
+                .param("lastOpening", utc(release.lastOpening()))
+                .param("openings", JSON.writeValueAsString(release.openings()))
+                .update();
+    }
+
+    List<Watched> watched() {
+        return jdbc.sql("select id, name, product_ids as wines, last_opening from watched_release")
+                .query(RecordMapper.of(Watched.class))
+                .list();
+    }
+
+    /// Deletes a release together with the requests for its reminder.
+    void forget(SaleId release) {
+        jdbc.sql("delete from watched_release where id = :id")
+                .param("id", release.value())
+                .update();
+    }
+
+    /// Stores a customer's request. It replaces an earlier one.
+    ///
+    /// @return false if the release is not watched, or is known to have opened to all customers
+    boolean request(SaleId release, CustomerId customer, Grade grade, Instant now) {
+        return jdbc.sql(
+                                """
+                                        insert into release_reminder (release_id, customer_id, since, grade, openings)
+                                        select id, :customer, :now, :grade, openings
+                                        from watched_release
+                                        where id = :release and last_opening > :now
+                                        for key share
+                                        on conflict (release_id, customer_id) do update
+                                        set since = excluded.since, grade = excluded.grade,
+                                            openings = excluded.openings
+                                """)
+                        .param("release", release.value())
+                        .param("customer", customer.value())
+                        .param("grade", grade.name())
+                        .param("now", utc(now))
+                        .update()
+                > 0;
+    }
+
+    void cancel(SaleId release, CustomerId customer) {
+        jdbc.sql(
+                        "delete from release_reminder where release_id = :release and customer_id = :customer")
+                .param("release", release.value())
+                .param("customer", customer.value())
+                .update();
+    }
+
+    /// Returns the releases that a customer wants to be reminded of, the next one first.
+    List<SaleId> requestedBy(CustomerId customer, Instant now) {
+        return jdbc.sql(
+                        """
+                        select id
+                        from release_reminder join watched_release on id = release_id
+                        where customer_id = :customer and last_opening > :now
+                        order by last_opening, id
+                        """)
+                .param("customer", customer.value())
+                .param("now", utc(now))
+                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+                .list();
+    }
+
+    /// Deletes the requests of customers who have left.
+    public void delete(Set<CustomerId> customers) {
+        if (!customers.isEmpty()) {
+            jdbc.sql("delete from release_reminder where customer_id = any(:customers::uuid[])")
+                    .param("customers", texts(customers, id -> id))
+                    .update();
+        }
+    }
+
+    long countInterested(SaleId release, List<ProductId> wines) {
+        return jdbc.sql("select count(*) from " + INTERESTED)
+                .param("release", release.value())
+                .param("wines", texts(wines, ProductId::value))
+                .query(Long.class)
+                .single();
+    }
+
+    List<Interested> interested(SaleId release, List<ProductId> wines) {
+        return jdbc
+                .sql(
+                        """
+                        select customer_id, since, grade, coalesce(groups, '{}') as groups, requested,
+                               openings, wine
+                        from %s left join customer on id = customer_id
+                        """
+                                .formatted(INTERESTED))
+                .param("release", release.value())
+                .param("wines", texts(wines, ProductId::value))
+                .query(RecordMapper.of(InterestRow.class))
+                .list()
+                .stream()
+                .map(InterestRow::interested)
+                .toList();
+    }
+
+    List<Written> written(SaleId release) {
+        return jdbc.sql(
+                        """
+                        select id, customer_id as customer, cause, created_at as at,
+                               status in ('WAITING_FOR_ADDRESS', 'PENDING') as waiting,
+                               status in ('SENDING', 'SENT', 'IN_DOUBT') as sent
+                        from mail
+                        where cause between :prefix and :prefix || 'z' and kind = 'RELEASE_REMINDER'
+                        order by created_at
+                        """)
+                .param("prefix", ReminderPlan.causePrefix(release))
+                .query(RecordMapper.of(Written.class))
+                .list();
+    }
+
+    /// @param openings the release's openings when the customer requested the reminder
+    private record InterestRow(
+            CustomerId customerId,
+            Instant since,
+            Grade grade,
+            Set<UUID> groups,
+            boolean requested,
+            @Nullable List<SaleLookup.Opening> openings,
+            @Nullable ProductId wine) {
+
+        Interested interested() {
+            var seen =
+                    openings == null
+                            ? null
+                            : SaleLookup.openingAmong(openings, grade, groups, since).at();
+            return new Interested(customerId, since, grade, groups, requested, seen, wine);
+        }
+    }
+
+    /// A release as it was last seen.
+    record Watched(SaleId id, String name, List<ProductId> wines, Instant lastOpening) {}
+}

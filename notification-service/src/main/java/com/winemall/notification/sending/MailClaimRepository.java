@@ -1,0 +1,392 @@
+package com.winemall.notification.sending;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.longs;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.mail.MailId;
+import com.winemall.notification.mail.MailPriority;
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.mail.MailStatus;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.OrderReminderRepository;
+import com.winemall.notification.mail.OutdatedMails;
+import com.winemall.notification.provider.SendResult;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Languages;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Claims mails for sending, and stores the results.
+///
+/// The pace and the leases have the time of the database, which all instances share. While a mail
+/// is SENDING, its `due_at` is the end of its lease. All other times come from the [Clock].
+@Repository
+class MailClaimRepository implements RetentionPolicyProvider {
+
+    /// Claims are made every 250 ms (see [MailSender]). Slots are assigned far enough ahead to last
+    /// until the next claim.
+    private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
+
+    /// The SQL expression for the `facts` of a mail to an unconfirmed address.
+    private static final String WITHOUT_CUSTOMERS_WORDS =
+            """
+            (facts::jsonb - 'deliveryAddress' - 'attachedInvoice'
+                          #- '{contract,deliveryAddress}')::json
+            """;
+
+    private static final String SKIP_LOCKED = "skip locked";
+    private static final String WAIT_IF_LOCKED = "";
+
+    private final JdbcClient jdbc;
+    private final MailSettings settings;
+    private final CurrentSettings shop;
+    private final SendRateLimit pace;
+    private final MailQuotas quotas;
+    private final Clock clock;
+
+    MailClaimRepository(JdbcClient jdbc, MailSettings settings, CurrentSettings shop, Clock clock) {
+        this.jdbc = jdbc;
+        this.settings = settings;
+        this.shop = shop;
+        this.pace = new SendRateLimit(settings.perSecond(), SLOTS_AHEAD);
+        this.quotas = new MailQuotas(jdbc, settings, clock);
+        this.clock = clock;
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(quotas.retentionPolicy());
+    }
+
+    /// Claims mails that are due, as many as the rate and the caller allow. If an instance crashes
+    /// before it calls the provider, its mails are due again when its lease ends.
+    List<ClaimedMail> claim(int max) {
+        var untilNext = untilNextSlot();
+        int slots = Math.min(pace.slots(untilNext), max);
+        if (slots == 0) {
+            return List.of();
+        }
+        var mails = claimDue(slots, untilNext);
+        if (!mails.isEmpty()) {
+            jdbc.sql(
+                            """
+                            update mail_pace
+                            set next_turn = greatest(next_turn, clock_timestamp())
+                                            + :length * interval '1 microsecond'
+                            """)
+                    .param("length", pace.length(mails.size()).toNanos() / 1000)
+                    .update();
+        }
+        return quotas.withdrawExcess(mails);
+    }
+
+    /// Locks the row with the next slot, so that instances claim one after the other.
+    ///
+    /// It also turns off sequential and bitmap scans for the rest of the transaction, so that
+    /// PostgreSQL reads the index of due mails in order. Its statistics lag behind during a rush,
+    /// and would make it sort the whole backlog for each claim.
+    private Duration untilNextSlot() {
+        return jdbc.sql(
+                        """
+                        with pace as materialized (select next_turn from mail_pace for update)
+                        select extract(epoch from greatest(next_turn - clock_timestamp(), '0'))
+                               as seconds,
+                               set_config('enable_seqscan', 'off', true),
+                               set_config('enable_bitmapscan', 'off', true)
+                        from pace
+                        """)
+                .query((row, _) -> Duration.ofNanos(Math.round(row.getDouble("seconds") * 1e9)))
+                .single();
+    }
+
+    /// Outdated mails are withdrawn here, because every attempt passes through this query, in
+    /// whatever order the messages arrived. A mail that outdates another one waits while the other
+    /// is being sent, so that it cannot overtake it. This works because instances claim one after
+    /// the other, and see each other's claims.
+    ///
+    /// An unconfirmed address may be a stranger's, so its mails leave out what the customer has
+    /// typed: the name, the delivery address, and an invoice, which has both.
+    ///
+    /// The first condition on `due_at` follows from the second, which cannot limit an index scan.
+    private List<ClaimedMail> claimDue(int max, Duration untilNext) {
+        return jdbc.sql(
+                        """
+                        with due as materialized (
+                            select m.id, c.email, c.name, c.locale, c.unsubscribe_token, c.unclaimed,
+                                   c.unconfirmed,
+                                   case when c.has_left then 'RECIPIENT_LEFT'
+                                        when m.expires_at <= :now or %4$s then 'WITHDRAWN'
+                                        when (m.cause like '%%/queue/%%' or m.kind in (%5$s))
+                                             and exists (select 1
+                                                         from mail earlier, mail later
+                                                         where earlier.id = m.id and %1$s)
+                                        then 'WITHDRAWN'
+                                        when m.kind = any(:needingConsent::text[]) and c.id is not null
+                                             and c.advertising_consent_at is null then 'WITHDRAWN'
+                                        when c.minor and m.kind = any(:offers::text[]) then 'WITHDRAWN'
+                                        when s.id is not null then 'SUPPRESSED'
+                                        else 'SENDING'
+                                   end as status,
+                                   'a mail to this address ' || s.detail || ', '
+                                   || to_char(s.since at time zone 'UTC',
+                                              'YYYY-MM-DD"T"HH24:MI:SS"Z"') as suppressed_because
+                            from mail m
+                            left join customer c on c.id = m.customer_id
+                            left join mail_suppression s
+                                   on s.address = lower(coalesce(m.address, c.email))
+                                  and s.lifted_at is null
+                            where m.status in ('PENDING', 'SENDING')
+                              and m.handed_at is null
+                              and m.priority in (%2$s) and m.due_at <= greatest(:now, now())
+                              and m.due_at <= case m.status when 'SENDING' then now() else :now end
+                              and m.kind = any(:kinds::text[])
+                              and (m.kind not in (%6$s)
+                                   or not exists (select 1
+                                                  from mail earlier, mail later
+                                                  where later.id = m.id
+                                                    and earlier.status = 'SENDING' and %1$s))
+                            order by m.priority, m.due_at
+                            limit :max
+                            for update of m skip locked),
+                        claimed as (
+                            update mail m
+                            set status = due.status,
+                                claim = case due.status when 'SENDING' then gen_random_uuid() end,
+                                attempts = m.attempts
+                                           + case due.status when 'SENDING' then 1 else 0 end,
+                                last_error = coalesce(due.suppressed_because, m.last_error),
+                                due_at = clock_timestamp() + :lease * interval '1 millisecond'
+                            from due
+                            where m.id = due.id
+                            returning m.id, m.claim, m.kind, m.cause, m.customer_id, m.facts,
+                                      m.attempts, m.status, due.name, due.unconfirmed,
+                                      coalesce(m.address, due.email) as address,
+                                      due.unsubscribe_token, due.unclaimed,
+                                      coalesce(due.locale, m.language) as language)
+                        select id, claim, kind, cause, customer_id, attempts, address, language,
+                               case when unconfirmed then %3$s else facts end as facts,
+                               case when not unconfirmed then name end as name,
+                               unsubscribe_token, unclaimed
+                        from claimed
+                        where status = 'SENDING'
+                        """
+                                .formatted(
+                                        OutdatedMails.LATER_OUTDATES_EARLIER,
+                                        MailPriority.RANKS,
+                                        WITHOUT_CUSTOMERS_WORDS,
+                                        OrderReminderRepository.isSettled("m", "m.sent_count"),
+                                        OutdatedMails.CHECKED_KINDS,
+                                        OutdatedMails.WAITING_KINDS))
+                .param("kinds", MailKind.NAMES.toArray(String[]::new))
+                .param("needingConsent", MailKind.NEEDING_CONSENT.toArray(String[]::new))
+                .param("offers", texts(MailKind.OFFERS, kind -> kind))
+                .param("now", utc(clock.instant()))
+                .param("max", max)
+                .param("lease", settings.lease().toMillis())
+                .query((row, number) -> claimed(row, untilNext.plus(pace.length(number))))
+                .list();
+    }
+
+    /// Records that the call to the provider starts. This must be committed before the call,
+    /// because from then on the provider may have the mail, and no other instance may send it.
+    ///
+    /// Mails that are locked are skipped, because a statement that waits for a consumer while it
+    /// holds other mails can deadlock with it (see `MailLockRepository`).
+    ///
+    /// @return the mails that may be sent: those that are still claimed, have not expired, and
+    ///   whose lease is long enough for the call
+    Set<MailId> startSending(List<ClaimedMail> mails) {
+        return updateStarted(mails, SKIP_LOCKED);
+    }
+
+    /// Like [#startSending], but waits if the mail is locked.
+    boolean startSendingAlone(ClaimedMail mail) {
+        return !updateStarted(List.of(mail), WAIT_IF_LOCKED).isEmpty();
+    }
+
+    private Set<MailId> updateStarted(List<ClaimedMail> mails, String ifLocked) {
+        return jdbc.sql(
+                        """
+                        with locked as materialized (
+                            select id from mail where id = any(:ids::uuid[]) for no key update %s)
+                        update mail m
+                        set handed_at = :now
+                        from unnest(:ids::uuid[], :claims::uuid[]) as sender (id, claim)
+                        join locked using (id)
+                        where m.id = sender.id and m.claim = sender.claim and m.status = 'SENDING'
+                          and m.due_at > clock_timestamp() + :timeout * interval '1 millisecond'
+                          and (m.expires_at is null or m.expires_at > :now)
+                        returning m.id
+                        """
+                                .formatted(ifLocked))
+                .param("ids", texts(mails, ClaimedMail::id))
+                .param("claims", texts(mails, ClaimedMail::claim))
+                .param("now", utc(clock.instant()))
+                .param("timeout", settings.sendTimeout().toMillis())
+                .query(MailRepository::id)
+                .set();
+    }
+
+    /// Marks mails as IN_DOUBT if their lease ended during the call to the provider, which usually
+    /// means that their instance crashed. If the instance was only slow, it can still store its
+    /// result.
+    ///
+    /// @return their ids and kinds
+    List<InDoubt> findInDoubt() {
+        return jdbc.sql(
+                        """
+                        with overdue as materialized (
+                            select m.id, coalesce(c.has_left, false) as has_left
+                            from mail m
+                            left join customer c on c.id = m.customer_id
+                            where m.status = 'SENDING'
+                              and m.handed_at is not null
+                              and m.due_at <= now()
+                            for update of m skip locked),
+                        changed as (
+                            update mail m
+                            set status = case when has_left then 'RECIPIENT_LEFT' else 'IN_DOUBT' end,
+                                claim = case when has_left then null else m.claim end,
+                                handed_at = case when has_left then null else m.handed_at end,
+                                last_error = 'the sending instance crashed during the call to the provider at '
+                                             || to_char(m.handed_at at time zone 'UTC',
+                                                        'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')
+                            from overdue
+                            where m.id = overdue.id
+                            returning m.id, m.kind, m.status)
+                        select id, kind from changed where status = 'IN_DOUBT'
+                        """)
+                .query(RecordMapper.of(InDoubt.class))
+                .list();
+    }
+
+    /// Stores what came of attempts. Like [#startSending], it skips the mails that are locked.
+    ///
+    /// @return the mails that were still claimed
+    Set<MailId> finish(List<Attempt> attempts) {
+        return updateFinished(attempts, SKIP_LOCKED);
+    }
+
+    /// Like [#finish], but waits if the mail is locked.
+    boolean finishAlone(Attempt attempt) {
+        return !updateFinished(List.of(attempt), WAIT_IF_LOCKED).isEmpty();
+    }
+
+    private Set<MailId> updateFinished(List<Attempt> attempts, String ifLocked) {
+        return jdbc.sql(
+                        """
+                        with locked as materialized (
+                            select id from mail where id = any(:ids::uuid[]) for no key update %s)
+                        update mail m
+                        set status = done.status,
+                            claim = null,
+                            handed_at = case done.status when 'IN_DOUBT' then m.handed_at end,
+                            due_at = :now + done.retry_in * interval '1 millisecond',
+                            language = done.language,
+                            subject = coalesce(done.subject, m.subject),
+                            sent_text = case when done.status in ('SENT', 'IN_DOUBT')
+                                                  and m.sent_text is distinct from ''
+                                             then done.text else m.sent_text end,
+                            last_error = coalesce(done.error, m.last_error),
+                            message_id = coalesce(done.message_id, m.message_id),
+                            sent_count = m.sent_count
+                                         + case when done.status = 'SENT' then 1 else 0 end,
+                            sent_at = case when done.status = 'SENT' then :now else m.sent_at end
+                        from unnest(:ids::uuid[], :claims::uuid[], :statuses::text[],
+                                    :languages::text[], :subjects::text[], :errors::text[],
+                                    :messages::text[], :retries::bigint[], :texts::text[])
+                             as done (id, claim, status, language, subject, error, message_id, retry_in,
+                                     text)
+                        join locked using (id)
+                        where m.id = done.id and m.claim = done.claim
+                        returning m.id
+                        """
+                                .formatted(ifLocked))
+                .param("ids", texts(attempts, attempt -> attempt.mail().id()))
+                .param("claims", texts(attempts, attempt -> attempt.mail().claim()))
+                .param("now", utc(clock.instant()))
+                .param("statuses", texts(attempts, Attempt::status))
+                .param("languages", texts(attempts, it -> it.mail().recipient().language().code()))
+                .param("subjects", texts(attempts, Attempt::subject))
+                .param("texts", texts(attempts, Attempt::text))
+                .param("errors", texts(attempts, Attempt::error))
+                .param("messages", texts(attempts, Attempt::messageId))
+                .param("retries", longs(attempts, attempt -> attempt.retryIn().toMillis()))
+                .query(MailRepository::id)
+                .set();
+    }
+
+    private ClaimedMail claimed(ResultSet row, Duration sendIn) throws SQLException {
+        var customer = row.getObject("customer_id", UUID.class);
+        var language = row.getString("language");
+        return new ClaimedMail(
+                new MailId(row.getObject("id", UUID.class)),
+                row.getObject("claim", UUID.class),
+                MailKind.valueOf(row.getString("kind")),
+                row.getString("cause"),
+                customer == null ? null : new CustomerId(customer),
+                new Recipient(
+                        row.getString("address"),
+                        row.getString("name"),
+                        language == null
+                                ? settings.staffLanguageIn(shop.get())
+                                : shop.get().languageFor(Languages.closestTo(language)),
+                        row.getString("unsubscribe_token"),
+                        row.getBoolean("unclaimed")),
+                row.getString("facts"),
+                row.getInt("attempts"),
+                sendIn);
+    }
+
+    record InDoubt(MailId id, String kind) {}
+
+    /// A finished attempt to send a mail.
+    ///
+    /// @param subject the subject line; null if rendering failed
+    /// @param text the body kept for staff; null except for order emails
+    /// @param retryIn the delay until the next attempt; used only if the mail was postponed
+    record Attempt(
+            ClaimedMail mail,
+            @Nullable String subject,
+            @Nullable String text,
+            SendResult result,
+            Duration retryIn) {
+
+        MailStatus status() {
+            return switch (result) {
+                case SendResult.Sent _ -> MailStatus.SENT;
+                case SendResult.Postponed _ -> MailStatus.PENDING;
+                case SendResult.Failed _, SendResult.Bounced _ -> MailStatus.FAILED;
+                case SendResult.InDoubt _ -> MailStatus.IN_DOUBT;
+            };
+        }
+
+        private @Nullable String messageId() {
+            return result instanceof SendResult.Sent(var messageId) ? messageId : null;
+        }
+
+        @Nullable String error() {
+            return switch (result) {
+                case SendResult.Sent _ -> null;
+                case SendResult.Postponed(var reason) -> reason;
+                case SendResult.Failed(var reason) -> reason;
+                case SendResult.Bounced(var reason) -> reason;
+                case SendResult.InDoubt(var reason) -> reason;
+            };
+        }
+    }
+}

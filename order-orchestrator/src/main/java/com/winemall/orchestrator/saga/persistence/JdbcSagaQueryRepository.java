@@ -1,0 +1,331 @@
+package com.winemall.orchestrator.saga.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.topic.Topics;
+import com.winemall.orchestrator.saga.Direction;
+import com.winemall.orchestrator.saga.LogEntry;
+import com.winemall.orchestrator.saga.SagaPhase;
+import com.winemall.orchestrator.saga.SagaQueryRepository;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Entry;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Group;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Minute;
+import com.winemall.orchestrator.saga.SagaQueryRepository.Search;
+import com.winemall.orchestrator.saga.SagaState;
+import com.winemall.orchestrator.saga.SagaTimes;
+import com.winemall.starter.web.CachedValue;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Repository;
+
+@Repository
+class JdbcSagaQueryRepository implements SagaQueryRepository {
+
+    /// The message classes, by their name in `saga_log.message_type`.
+    private static final Map<String, Class<? extends Message>> MESSAGES = messages();
+
+    /// The sagas for which [com.winemall.orchestrator.saga.StuckReasons] has a reason. `due_at` of
+    /// a completed order follows its payment deadline, and is compared first because reading JSON
+    /// is slow.
+    private static final String STUCK =
+            """
+            (paused
+             or attempts > 1 and state <> 'AWAIT_STOCK'
+             or state = 'AWAIT_STOCK'
+                and (data -> 'pending' ->> 'since')::timestamptz + :silence * interval '1 millisecond' < :now
+             or state = 'ORDER_COMPLETED'
+                and due_at < :dueBefore
+                and (data ->> 'paymentDueAt')::timestamptz + :margin * interval '1 millisecond' < :now)
+            """;
+
+    /// Sagas that have ended are neither due nor paused. Both terms have a partial index.
+    private static final String OPEN = "(due_at is not null or paused)";
+
+    /// The last reply of a compensated saga is the one to its last compensation.
+    private static final String COMPENSATED =
+            """
+            ended_at >= :now::timestamptz - interval '24 hours'
+            and state = 'ORDER_CANCELED' and data ->> 'answered' like '%/compensate'
+            """;
+
+    private static final String HAS_ID =
+            """
+            (order_id = :text::uuid
+             or customer_id = :text::uuid
+             or order_placed @> ('{"lines":[{"productId":"' || :text::text || '"}]}')::jsonb)
+            """;
+
+    private static final String HAS_NUMBER =
+            """
+            (right(order_id::text, 8) = any(:numbers::text[])
+             or lower(order_placed ->> 'couponCode') = :text)
+            """;
+
+    /// A coupon code must match as a whole. For wine names and notes, a substring is enough.
+    private static final String HAS_TEXT =
+            """
+            (%s
+             or strpos(lower(jsonb_path_query_array(data, '$.reservation.lines[*].title.*')::text), :text)
+                > 0
+             or strpos(lower(data -> 'cancellation' ->> 'note'), :text) > 0)
+            """
+                    .formatted(HAS_NUMBER);
+
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+    /// The order number that customers see: the suffix of the order ID.
+    private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{4}[ -]?[0-9a-f]{4}");
+
+    private static final String SELECT =
+            "select " + SagaJson.COLUMNS + ", created_at, updated_at from saga ";
+
+    private static final String SELECT_ARCHIVED =
+            """
+            select definition_version, order_placed, state, data, null, false, order_version, version,
+                   created_at, updated_at
+            from archived_saga
+            """;
+
+    private final JdbcClient jdbc;
+    private final SagaJson json;
+    private final SagaTimes times;
+    private final CachedValue<Long> total = new CachedValue<>();
+    private final CachedValue<List<Group>> open = new CachedValue<>();
+
+    JdbcSagaQueryRepository(JdbcClient jdbc, SagaJson json, SagaTimes times) {
+        this.jdbc = jdbc;
+        this.json = json;
+        this.times = times;
+    }
+
+    @Override
+    public Optional<Entry> find(OrderId orderId) {
+        return jdbc.sql(
+                        SELECT
+                                + "where order_id = :id union all "
+                                + SELECT_ARCHIVED
+                                + "where order_id = :id")
+                .param("id", orderId.value())
+                .query(this::entry)
+                .optional();
+    }
+
+    @Override
+    public List<LogEntry> log(OrderId orderId) {
+        return jdbc.sql(
+                        """
+                        select at, kind, state, step, direction, command_id, attempt, reason, note,
+                               actor, message_type, message
+                        from %s
+                        where order_id = :id
+                        order by id
+                        """
+                                .formatted(SagaArchiveRepository.LOG_ENTRIES))
+                .param("id", orderId.value())
+                .query(this::logEntry)
+                .list();
+    }
+
+    @Override
+    public Map<OrderId, OrderReduced> reductions(List<OrderId> orders) {
+        return jdbc
+                .sql(
+                        """
+                        select distinct on (order_id) message
+                        from %s
+                        where order_id = any(:ids::uuid[]) and message_type = 'OrderReduced'
+                        order by order_id, (message ->> 'version')::bigint desc
+                        """
+                                .formatted(SagaArchiveRepository.LOG_ENTRIES))
+                .param("ids", texts(orders, OrderId::value))
+                .query((row, _) -> json.read(row.getString("message"), OrderReduced.class))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(OrderReduced::orderId, it -> it));
+    }
+
+    @Override
+    public List<Entry> search(
+            Search search, Instant now, @Nullable OrderId after, long offset, int size) {
+        var where = where(search);
+        if (search.text() != null || search.stuck() != null || search.phase() != null) {
+            // Without the subquery, PostgreSQL would walk through all sagas, newest first, to find
+            // the few that match. A sequential scan is faster.
+            where = "where order_id = any(array(select order_id from saga " + where + "))";
+        }
+        if (after != null) {
+            where += " and order_id < :after";
+        }
+        return statement(SELECT + where + " order by order_id desc offset :offset limit :size", now)
+                .params(parameters(search))
+                .param("after", after == null ? null : after.value())
+                .param("offset", offset)
+                .param("size", size)
+                .query(this::entry)
+                .list();
+    }
+
+    @Override
+    public long count(Search search, Instant now) {
+        return search.isAll() ? total.get(() -> countNow(search, now)) : countNow(search, now);
+    }
+
+    private long countNow(Search search, Instant now) {
+        return statement("select count(*) from saga " + where(search), now)
+                .params(parameters(search))
+                .query(Long.class)
+                .single();
+    }
+
+    @Override
+    public List<Group> openSagas(Instant now) {
+        return open.get(() -> countOpen(now));
+    }
+
+    private List<Group> countOpen(Instant now) {
+        return statement(
+                        """
+                        select state, paused, count(*) as sagas, min(created_at) as oldest,
+                               count(*) filter (where %s) as stuck,
+                               count(*) filter (where state not in ('AWAIT_STOCK', 'ORDER_COMPLETED')
+                                                  and data ->> 'paymentDueAt' is null) as undecided
+                        from (select state, paused, attempts, data, due_at, created_at
+                              from saga where due_at is not null
+                              union all
+                              select state, paused, attempts, data, due_at, created_at
+                              from saga where paused and due_at is null) as open
+                        group by state, paused
+                        """
+                                .formatted(STUCK),
+                        now)
+                .query(new SimplePropertyRowMapper<>(Group.class))
+                .list();
+    }
+
+    @Override
+    public List<Minute> ended(Instant since) {
+        return jdbc.sql(
+                        """
+                        select date_trunc('minute', ended_at) as at,
+                               count(*) filter (where reason is null) as paid,
+                               count(*) filter (where reason = 'PAYMENT_TIMEOUT') as not_paid_in_time,
+                               count(*) filter (where reason = 'STOCK_OUT') as out_of_stock,
+                               count(*) filter (where reason not in
+                                                        ('PAYMENT_TIMEOUT', 'STOCK_OUT')) as cancelled
+                        from saga
+                        where ended_at >= :since
+                        group by 1
+                        """)
+                .param("since", utc(since))
+                .query(new SimplePropertyRowMapper<>(Minute.class))
+                .list();
+    }
+
+    /// Creates a statement and binds the parameters of [#STUCK].
+    private StatementSpec statement(String sql, Instant now) {
+        return jdbc.sql(sql)
+                .param("margin", times.margin().toMillis())
+                .param("silence", times.backorderSilenceMax().toMillis())
+                .param("dueBefore", utc(now.plus(times.publishedAfterDeadlineMax())))
+                .param("now", utc(now));
+    }
+
+    private static String where(Search search) {
+        var where = new StringBuilder("where true");
+        if (search.state() != null) {
+            where.append(" and state = '" + search.state() + "'");
+        }
+        if (search.state() != null && !search.state().isEnded()) {
+            where.append(" and " + OPEN);
+        }
+        if (search.phase() != null) {
+            where.append(" and ").append(isIn(search.phase()));
+        }
+        if (search.reason() != null) {
+            where.append(" and reason = '" + search.reason() + "'");
+        }
+        if (search.text() != null) {
+            where.append(" and ").append(matches(search.text()));
+        }
+        if (search.stuck() != null) {
+            where.append(search.stuck() ? " and " + OPEN + " and " : " and not ")
+                    .append("coalesce(" + STUCK + ", false)");
+        }
+        return where.toString();
+    }
+
+    private static String isIn(SagaPhase phase) {
+        return switch (phase) {
+            case RUNNING -> OPEN + " and reason is null";
+            case COMPENSATING -> OPEN + " and reason is not null";
+            case COMPENSATED -> COMPENSATED;
+        };
+    }
+
+    private static Map<String, Object> parameters(Search search) {
+        var text = search.text();
+        return text == null
+                ? Map.of()
+                : Map.of("text", text, "numbers", OrderId.numbersIn(text).toArray(String[]::new));
+    }
+
+    private static String matches(String text) {
+        if (ID.matcher(text).matches()) {
+            return HAS_ID;
+        }
+        return NUMBER.matcher(text).matches() ? HAS_NUMBER : HAS_TEXT;
+    }
+
+    private Entry entry(ResultSet row, int number) throws SQLException {
+        return new Entry(json.saga(row), instant(row, "created_at"), instant(row, "updated_at"));
+    }
+
+    private LogEntry logEntry(ResultSet row, int number) throws SQLException {
+        var direction = row.getString("direction");
+        var command = row.getString("command_id");
+        var reason = row.getString("reason");
+        return new LogEntry(
+                LogEntry.Kind.valueOf(row.getString("kind")),
+                SagaState.valueOf(row.getString("state")),
+                row.getString("step"),
+                direction == null ? null : Direction.valueOf(direction),
+                command == null ? null : new CommandId(command),
+                row.getObject("attempt", Integer.class),
+                reason == null ? null : CancelReason.valueOf(reason),
+                row.getString("note"),
+                row.getString("actor"),
+                message(row),
+                instant(row, "at"));
+    }
+
+    private @Nullable Message message(ResultSet row) throws SQLException {
+        var name = row.getString("message_type");
+        var type = name == null ? null : MESSAGES.get(name);
+        return type == null ? null : json.read(row.getString("message"), type);
+    }
+
+    private static Map<String, Class<? extends Message>> messages() {
+        Map<String, Class<? extends Message>> messages = new HashMap<>();
+        messages.putAll(Topics.ORCHESTRATOR_REPLIES.types());
+        messages.putAll(Topics.ORDER_EVENTS.types());
+        return messages;
+    }
+}

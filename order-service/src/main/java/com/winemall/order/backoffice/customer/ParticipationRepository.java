@@ -1,0 +1,231 @@
+package com.winemall.order.backoffice.customer;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.backoffice.customer.Participation.Attempt;
+import com.winemall.order.backoffice.customer.Participation.OfferedShare;
+import com.winemall.order.backoffice.customer.Participation.Result;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.web.OrderView;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Gathers what the tables of sales have about one customer. The wines of an offer are added up.
+@Repository
+class ParticipationRepository {
+
+    private static final int EVENTS_MAX = 20;
+
+    private final JdbcClient jdbc;
+    private final OrderRepository orders;
+    private final Clock clock;
+
+    ParticipationRepository(JdbcClient jdbc, OrderRepository orders, Clock clock) {
+        this.jdbc = jdbc;
+        this.orders = orders;
+        this.clock = clock;
+    }
+
+    /// Returns the sales that the customer took part in, the newest first. The last three releases
+    /// are listed even without an attempt, as long as their refusals are stored. Staff can then
+    /// tell the customer that no entry arrived.
+    List<Participation> of(CustomerId customer) {
+        var attempts = attempts(customer);
+        var ordered = orders(customer);
+        return jdbc.sql(
+                        """
+                        with item as (
+                            select offer_id, sale.quantity, opens_at, ends_at, cancellation_message,
+                                   status not in ('SCHEDULED', 'ALLOTTING', 'OPEN') as is_over,
+                                   null::integer as share, false as declined, false as removed,
+                                   wish.quantity as wished, wish.granted
+                            from sale
+                            left join wish on wish.sale_id = sale.id and customer_id = :customer
+                            where kind <> 'ALLOCATION' and offer_id = any(:events::uuid[])
+                               or offer_id in (select offer_id from sale
+                                               where kind = 'RELEASE' and opens_at <= :now and price is not null
+                                                 and deleted_at is null
+                                                 and status not in ('SCHEDULED', 'ALLOTTING')
+                                                 and ends_at > :now::timestamptz - interval '30 days'
+                                               group by offer_id
+                                               order by min(opens_at) desc
+                                               limit 3)
+                            union all
+                            select offer_id, sale.quantity, offered_at, ends_at, cancellation_message,
+                                   status not in ('OPEN', 'CLOSING', 'SETTLED'), share.quantity, declined,
+                                   removed, wished,
+                                   (select sum(log.quantity)::integer
+                                    from allocation_log log
+                                    where log.allocation_id = sale.id and action = 'GRANTED'
+                                      and log.customer_id = :customer)
+                            from sale
+                            join allocation_share share on share.allocation_id = sale.id
+                            where customer_id = :customer and offered_at is not null and deleted_at is null)
+                        select offer.id, offer.name, sum(item.quantity) as quantity,
+                               min(item.opens_at) as opens_at, max(item.ends_at) as ends_at,
+                               bool_and(is_over) as is_over,
+                               case when every(item.cancellation_message is not null)
+                                    then min(item.cancellation_message) end as called_off,
+                               coalesce(sum(share) filter (where not removed), sum(share))::integer as share,
+                               bool_or(declined) as declined, bool_and(removed) as removed,
+                               coalesce(sum(wished), 0) as wished, coalesce(sum(granted), 0) as granted
+                        from item
+                        join sale offer on offer.id = item.offer_id
+                        group by offer.id
+                        order by min(item.opens_at) desc
+                        limit :max
+                        """)
+                .param("customer", customer.value())
+                .param(
+                        "events",
+                        Stream.concat(attempts.keySet().stream(), ordered.keySet().stream())
+                                .map(UUID::toString)
+                                .toArray(String[]::new))
+                .param("now", utc(clock.instant()))
+                .param("max", EVENTS_MAX)
+                .query((row, _) -> {
+                    var id = row.getObject("id", UUID.class);
+                    return participation(
+                            row,
+                            attempts.getOrDefault(id, List.of()),
+                            ordered.getOrDefault(id, List.of()));
+                })
+                .list();
+    }
+
+    private static Participation participation(
+            ResultSet row, List<Attempt> attempts, List<OrderView> orders) throws SQLException {
+        var share = row.getObject("share", Integer.class);
+        return new Participation(
+                new SaleId(row.getObject("id", UUID.class)),
+                row.getString("name"),
+                row.getInt("quantity"),
+                instant(row, "opens_at"),
+                instant(row, "ends_at"),
+                row.getBoolean("is_over"),
+                row.getString("called_off"),
+                attempts,
+                orders,
+                share == null
+                        ? null
+                        : new OfferedShare(
+                                share, row.getBoolean("declined"), row.getBoolean("removed")),
+                row.getInt("wished"),
+                row.getInt("granted"));
+    }
+
+    /// Reads the customer's places on waitlists, the refused entries, and the lots in ballots.
+    private Map<UUID, List<Attempt>> attempts(CustomerId customer) {
+        Map<UUID, List<Attempt>> attempts = new HashMap<>();
+        jdbc.sql(
+                        """
+                        select pool_id as sale_id, arrived_at as at,
+                               case when state = 'WAITING' then 'WAITING'
+                                    when code = 'unserved' then 'NOT_SERVED'
+                                    else 'LEFT'
+                               end as result,
+                               (select count(*)::integer + 1
+                                from place ahead
+                                where ahead.pool_id = place.pool_id and ahead.ticket < place.ticket
+                                  and ahead.item = place.item and ahead.admitted_at is null
+                                  and (ahead.state = 'WAITING' or ahead.ended_at >= place.ended_at)
+                               ) as position,
+                               null::timestamptz as last_sold_at
+                        from place
+                        where person = :customer and state in ('WAITING', 'LEFT')
+                        union all
+                        select sale_id, decided_at, outcome, null,
+                               (select admitted_at
+                                from place
+                                where outcome = 'SOLD_OUT' and pool_id = sale_id
+                                  and number is not null and admitted_at <= decided_at
+                                order by number desc
+                                limit 1)
+                        from sale_entry
+                        where sale_id = any(array(select id from sale where deleted_at is null))
+                          and customer_id = :customer
+                          and outcome in ('SOLD_OUT', 'ALREADY_ENTERED', 'INELIGIBLE',
+                                          'EVENT_NOT_OPEN', 'EVENT_CLOSED')
+                        union all
+                        select offer_id, entered_at,
+                               case when withdrawn then 'LOT_WITHDRAWN'
+                                    when excluded_by is not null then 'LOT_EXCLUDED'
+                                    else 'LOT_ENTERED'
+                               end,
+                               null, null
+                        from ballot_entry
+                        where offer_id = any(array(select id from sale where kind = 'BALLOT'))
+                          and customer_id = :customer
+                        order by at
+                        """)
+                .param("customer", customer.value())
+                .query(row -> {
+                    var result = Result.valueOf(row.getString("result"));
+                    attempts.computeIfAbsent(
+                                    row.getObject("sale_id", UUID.class), _ -> new ArrayList<>())
+                            .add(
+                                    new Attempt(
+                                            result,
+                                            instant(row, "at"),
+                                            result == Result.LEFT
+                                                    ? null
+                                                    : row.getObject("position", Integer.class),
+                                            instantOrNull(row, "last_sold_at")));
+                });
+        return attempts;
+    }
+
+    /// Groups the customer's orders by their sale. An order for an allocation request that staff
+    /// granted has no `sale_id`, so its sale is taken from the request.
+    private Map<UUID, List<OrderView>> orders(CustomerId customer) {
+        var events =
+                jdbc
+                        .sql(
+                                """
+                                select customer_order.id,
+                                       coalesce(customer_order.sale_id, sale.offer_id) as sale_id
+                                from customer_order
+                                left join wish on wish.order_id = customer_order.id
+                                left join sale on sale.id = wish.sale_id
+                                where customer_order.customer_id = :customer
+                                  and coalesce(customer_order.sale_id, wish.sale_id) is not null
+                                order by placed_at desc
+                                limit 100
+                                """)
+                        .param("customer", customer.value())
+                        .query((row, _) ->
+                                Map.entry(
+                                        new OrderId(row.getObject("id", UUID.class)),
+                                        row.getObject("sale_id", UUID.class)))
+                        .list()
+                        .stream()
+                        .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return orders.findAll(events.keySet()).stream()
+                .sorted(Comparator.comparing(Order::placedAt))
+                .collect(
+                        groupingBy(
+                                order -> Objects.requireNonNull(events.get(order.id())),
+                                mapping(OrderView::forStaff, toList())));
+    }
+}

@@ -1,0 +1,222 @@
+package com.winemall.order.banktransfers;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.banktransfers.BankTransfer.Decision;
+import com.winemall.order.banktransfers.BankTransfer.Match;
+import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
+import com.winemall.order.banktransfers.BankTransfer.Obstacle;
+import com.winemall.order.banktransfers.BankTransfer.State;
+import com.winemall.order.banktransfers.BankTransfer.Upload;
+import com.winemall.order.orders.BuyerRepository;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlTable;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The stored transfers. A transaction that changes any of them calls [#lock] first.
+@Repository
+class BankTransferRepository implements RetentionPolicyProvider {
+
+    /// An upload leaves out older transfers, because they may have been stored and deleted before.
+    static final int KNOWN_FOR_DAYS = 90;
+
+    /// The two further days cover every time zone.
+    private static final Duration KEPT_FOR = Duration.ofDays(KNOWN_FOR_DAYS + 2);
+
+    private static final SqlTable<BankTransfer> TABLE =
+            new SqlTable<>(
+                    "bank_transfer",
+                    "id",
+                    List.of(
+                            column("id", "uuid", BankTransfer::id),
+                            column("booked_on", "date", it -> it.line().bookedOn()),
+                            column("booked_at", "time", it -> it.line().bookedAt()),
+                            column("amount", "bigint", it -> it.line().amount()),
+                            column("currency", "text", it -> it.line().currency()),
+                            column("payer", "text", it -> it.line().payer()),
+                            column("remittance", "text", it -> it.line().remittance()),
+                            column("text_hash", "text", BankTransfer::textHash),
+                            column("bank_reference", "text", it -> it.line().bankReference()),
+                            column("order_numbers", "text", BankTransfer::orderNumbers),
+                            column("obstacle", "text", BankTransfer::obstacle),
+                            column("state", "text", BankTransfer::state),
+                            column("order_id", "uuid", it -> part(it.match(), Match::orderId)),
+                            column("matched_by", "text", it -> part(it.match(), Match::by)),
+                            column("customer_id", "uuid", BankTransfer::customerId),
+                            column("uploaded_by", "text", it -> it.upload().by()),
+                            column("uploaded_at", "timestamptz", it -> it.upload().at()),
+                            column("only_uploader", "uuid", it -> it.upload().onlyBy()),
+                            column(
+                                    "entry_id",
+                                    "uuid",
+                                    it -> part(it.decision(), Decision::entryId)),
+                            column("decided_by", "text", it -> part(it.decision(), Decision::by)),
+                            column(
+                                    "decided_at",
+                                    "timestamptz",
+                                    it -> part(it.decision(), Decision::at))));
+
+    private static final String SELECT = "select " + TABLE.names() + " from bank_transfer ";
+
+    /// The order in which open transfers are listed and recorded. A mere proposal comes after the
+    /// transfers that name their order, so that it is the one which is then too much.
+    private static final String IN_TURN =
+            " matched_by is not distinct from 'NAME_AND_AMOUNT', booked_on, id";
+
+    private final JdbcClient jdbc;
+    private final BuyerRepository buyers;
+
+    BankTransferRepository(JdbcClient jdbc, BuyerRepository buyers) {
+        this.jdbc = jdbc;
+        this.buyers = buyers;
+    }
+
+    /// Lets one change of transfers run at a time, until the end of the transaction. Reads do not
+    /// wait. A transaction that also changes orders locks them first.
+    void lock() {
+        jdbc.sql("lock table bank_transfer in exclusive mode").update();
+    }
+
+    void store(Collection<BankTransfer> transfers) {
+        TABLE.store(jdbc, transfers);
+    }
+
+    /// Unknown ids are left out.
+    List<BankTransfer> withIds(Collection<UUID> ids) {
+        return where("id = any(:values::uuid[])", ids);
+    }
+
+    List<BankTransfer> withEntries(Collection<UUID> entryIds) {
+        return where("entry_id = any(:values::uuid[])", entryIds);
+    }
+
+    List<BankTransfer> bookedOn(Collection<LocalDate> days) {
+        return where("booked_on = any(:values::date[])", days);
+    }
+
+    /// Returns the open transfers that are matched to these orders.
+    List<BankTransfer> matchedTo(Collection<OrderId> orders) {
+        return where("state = 'MATCHED' and order_id = any(:values::uuid[])", orders);
+    }
+
+    /// Returns the reversals of credits with these amounts, also those that staff have dismissed.
+    List<BankTransfer> reversalsOf(Collection<BankTransfer> credits) {
+        return where(
+                "amount < 0 and -amount = any(:values::bigint[])",
+                credits.stream().map(it -> it.line().amount()).toList());
+    }
+
+    /// Open transfers come in their turn, and of the others the one that was decided last is first.
+    List<BankTransfer> page(Set<State> states, long offset, int size) {
+        return jdbc.sql(
+                        SELECT
+                                + "where state = any(:states::text[]) order by decided_at desc,"
+                                + IN_TURN
+                                + " offset :offset limit :size")
+                .param("states", texts(states, it -> it))
+                .param("offset", offset)
+                .param("size", size)
+                .query(BankTransferRepository::transfer)
+                .list();
+    }
+
+    long count(Set<State> states) {
+        return jdbc.sql("select count(*) from bank_transfer where state = any(:states::text[])")
+                .param("states", texts(states, it -> it))
+                .query(Long.class)
+                .single();
+    }
+
+    private List<BankTransfer> where(String condition, Collection<?> values) {
+        return jdbc.sql(SELECT + "where " + condition + " order by" + IN_TURN)
+                .param("values", texts(values, it -> it))
+                .query(BankTransferRepository::transfer)
+                .list();
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable(
+                        "bank_transfer", "uploaded_at < :before and booked_on < :before", KEPT_FOR),
+                RetentionPolicy.removedBy((_, _, _) -> eraseFormerCustomers(), Duration.ZERO));
+    }
+
+    /// This looks at all rows, because a transfer can also be uploaded after its customer has left.
+    private int eraseFormerCustomers() {
+        var named =
+                jdbc.sql(
+                                """
+                                select distinct customer_id from bank_transfer
+                                where customer_id is not null and (payer <> '' or remittance <> '')
+                                """)
+                        .query((row, _) -> new CustomerId(row.getObject(1, UUID.class)))
+                        .list();
+        var left = named.isEmpty() ? Set.<CustomerId>of() : buyers.whoLeft(named);
+        return left.isEmpty()
+                ? 0
+                : jdbc.sql(
+                                """
+                                update bank_transfer set payer = '', remittance = ''
+                                where customer_id = any(:left::uuid[])
+                                """)
+                        .param("left", texts(left, it -> it))
+                        .update();
+    }
+
+    private static <T> @Nullable Object part(
+            @Nullable T whole, Function<T, @Nullable Object> part) {
+        return whole == null ? null : part.apply(whole);
+    }
+
+    private static BankTransfer transfer(ResultSet row, int number) throws SQLException {
+        var order = row.getObject("order_id", UUID.class);
+        var obstacle = row.getString("obstacle");
+        var decidedBy = row.getString("decided_by");
+        return new BankTransfer(
+                row.getObject("id", UUID.class),
+                RecordMapper.read(row, StatementLine.class),
+                row.getString("text_hash"),
+                row.getString("order_numbers"),
+                obstacle == null ? null : Obstacle.valueOf(obstacle),
+                order == null
+                        ? null
+                        : new Match(
+                                new OrderId(order), MatchedBy.valueOf(row.getString("matched_by"))),
+                member(row, "customer_id"),
+                new Upload(
+                        row.getString("uploaded_by"),
+                        instant(row, "uploaded_at"),
+                        member(row, "only_uploader")),
+                decidedBy == null
+                        ? null
+                        : new Decision(
+                                decidedBy,
+                                instant(row, "decided_at"),
+                                row.getObject("entry_id", UUID.class)));
+    }
+
+    private static @Nullable CustomerId member(ResultSet row, String column) throws SQLException {
+        return Optional.ofNullable(row.getObject(column, UUID.class))
+                .map(CustomerId::new)
+                .orElse(null);
+    }
+}

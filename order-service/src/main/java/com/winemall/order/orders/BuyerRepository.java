@@ -1,0 +1,35 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.CustomerId;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/// Answers the questions of other modules about customers, from their orders.
+public interface BuyerRepository {
+
+    /// Returns those of the customers who paid for an order before this time. The order must not be
+    /// on hold, and the shop must have kept some of its money, counted as in [#bySpending].
+    Set<CustomerId> whoBoughtBefore(Instant time, Collection<CustomerId> among);
+
+    /// Returns those of the customers who have deleted their accounts.
+    Set<CustomerId> whoLeft(Collection<CustomerId> among);
+
+    /// Returns whether the customer's account has been blocked at any moment since this time.
+    boolean wasBlockedSince(CustomerId customer, Instant time);
+
+    /// Returns what customers have paid for orders since a time, less refunds and chargebacks, with
+    /// the highest amount first. Former customers are left out, and so are orders whose money had
+    /// been recorded by mistake, and test payments once the shop is live.
+    List<Buyer> bySpending(Instant since, int max);
+
+    /// Returns what those of the customers who have bought anything have paid in all, counted as in
+    /// [#bySpending].
+    List<Buyer> among(Collection<CustomerId> customers);
+
+    /// @param spent the amount spent, in minor units
+    /// @param orders the paid orders whose money has not all gone back
+    /// @param lastOrderAt when the last of them was placed
+    record Buyer(CustomerId customerId, long spent, int orders, Instant lastOrderAt) {}
+}

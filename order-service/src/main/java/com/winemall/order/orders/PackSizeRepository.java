@@ -1,0 +1,12 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.ProductId;
+
+/// How many bottles one unit of a wine has. The lines of an order learn this with their prices, so
+/// this read model of product-service's sizes serves what is decided before that: limits, and
+/// offers.
+public interface PackSizeRepository {
+
+    /// Returns 1 for single bottles, and for an unknown wine. This needs no query.
+    int of(ProductId product);
+}

@@ -1,0 +1,87 @@
+package com.winemall.order.orders.changes;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatchListener;
+import com.winemall.order.orders.changes.StaffAction.Subject;
+import com.winemall.order.orders.core.rules.OrderBatch;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.database.jdbc.SqlArrays;
+import com.winemall.starter.web.Caller;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Records who has changed an order. It listens to all batches, so a new call of staff needs no
+/// code for it. The changes of customers, timers and the saga cost no statement.
+@Repository
+class StaffActionRepository implements OrderBatchListener {
+
+    private static final int LISTED_MAX = 200;
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    StaffActionRepository(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    @Override
+    public void stored(OrderBatch batch) {
+        Caller.currentStaff().ifPresent(staff -> add(batch, staff));
+    }
+
+    private void add(OrderBatch batch, Caller staff) {
+        var subjects = subjectsOf(batch);
+        if (subjects.isEmpty()) {
+            return;
+        }
+        var ids = subjects.keySet();
+        jdbc.sql(
+                        """
+                        insert into staff_action (order_id, at, staff_id, staff_name, subject, status)
+                        select id, :now, :staff, :name, subject, status
+                        from unnest(:ids::uuid[], :subjects::text[]) as changed (id, subject)
+                        join customer_order using (id)
+                        """)
+                .param("now", utc(clock.instant()))
+                .param("staff", staff.id().value())
+                .param("name", staff.name())
+                .param("ids", SqlArrays.texts(ids, OrderId::value))
+                .param("subjects", SqlArrays.texts(ids, subjects::get))
+                .update();
+    }
+
+    private static Map<OrderId, Subject> subjectsOf(OrderBatch batch) {
+        Map<OrderId, Subject> subjects = new HashMap<>();
+        batch.changedOrders().stream()
+                .filter(it -> it.status() != it.statusBefore())
+                .forEach(it -> subjects.put(it.id(), Subject.STATUS));
+        batch.changedRefunds().forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.REFUND));
+        batch.changedWithdrawals()
+                .forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.RETURN));
+        batch.changedPayments().forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.PAYMENT));
+        batch.changedDisputes().forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.PAYMENT));
+        batch.changedOrders().forEach(it -> subjects.putIfAbsent(it.id(), Subject.DETAILS));
+        return subjects;
+    }
+
+    List<StaffAction> newestFirst(OrderId order) {
+        return jdbc.sql(
+                        """
+                        select at, staff_name as by, subject, status from staff_action
+                        where order_id = :order
+                        order by number desc
+                        limit :max
+                        """)
+                .param("order", order.value())
+                .param("max", LISTED_MAX)
+                .query(RecordMapper.of(StaffAction.class))
+                .list();
+    }
+}

@@ -1,0 +1,64 @@
+package com.winemall.order.orders.leaving;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.user.Contact;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The contacts of former customers whom the shop may still owe money. If the provider cannot make
+/// a refund, staff have to ask the customer where to pay it.
+@Repository
+class FormerContactRepository {
+
+    /// A parcel whose delivery is not recorded within this time is taken to have arrived.
+    private static final Duration TRANSIT_MAX = Duration.ofDays(30);
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    FormerContactRepository(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    Optional<Contact> of(CustomerId customer) {
+        return jdbc.sql(
+                        "select email, name, locale from former_customer where customer_id = :id and email is not null")
+                .param("id", customer.value())
+                .query(Contact.class)
+                .optional();
+    }
+
+    /// Deletes the contacts of the customers who have all their wine and all their money. A refund
+    /// that the provider has confirmed stays due for as long as the bank may still send it back.
+    void deleteSettled() {
+        jdbc.sql(
+                        """
+                        update former_customer set email = null, name = null, locale = null
+                        where customer_id in (
+                            select customer_id from former_customer as former
+                            where email is not null and not exists (
+                                select from customer_order as own
+                                where own.customer_id = former.customer_id
+                                  and (own.status in ('PAYING', 'PREPARING', 'READY')
+                                       or own.status = 'NOTPAYED' and own.is_reopened
+                                       or own.money_balance > 0
+                                       or own.status = 'SHIPPING' and own.updated_at > :sentAfter
+                                       or exists (select from payment
+                                                  where order_id = own.id and status = 'RETURNING')
+                                       or exists (select from withdrawal
+                                                  where order_id = own.id and status = 'REQUESTED')
+                                       or exists (select from refund
+                                                  where order_id = own.id
+                                                    and (state in ('FAILED', 'DUE') or due_at is not null))))
+                            for update skip locked)
+                        """)
+                .param("sentAfter", utc(clock.instant().minus(TRANSIT_MAX)))
+                .update();
+    }
+}

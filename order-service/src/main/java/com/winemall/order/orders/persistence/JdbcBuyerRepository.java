@@ -1,0 +1,117 @@
+package com.winemall.order.orders.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.orders.BuyerRepository;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+@Repository
+class JdbcBuyerRepository implements BuyerRepository {
+
+    private static final String IS_PAID =
+            "customer_order.status in ('PREPARING', 'SHIPPING', 'DELIVERED', 'READY', 'COLLECTED')";
+
+    private final JdbcClient jdbc;
+    private final Supplier<PaymentMode> mode;
+
+    JdbcBuyerRepository(JdbcClient jdbc, Supplier<PaymentMode> mode) {
+        this.jdbc = jdbc;
+        this.mode = mode;
+    }
+
+    @Override
+    public Set<CustomerId> whoBoughtBefore(Instant time, Collection<CustomerId> among) {
+        return spending(
+                        "customer_id = any(:ids::uuid[]) and captured_at < :time and hold is null",
+                        "")
+                .param("ids", texts(among, CustomerId::value))
+                .param("time", utc(time))
+                .query((row, _) -> customer(row))
+                .set();
+    }
+
+    @Override
+    public Set<CustomerId> whoLeft(Collection<CustomerId> among) {
+        return jdbc.sql(
+                        "select customer_id from former_customer where customer_id = any(:ids::uuid[])")
+                .param("ids", texts(among, CustomerId::value))
+                .query((row, _) -> customer(row))
+                .set();
+    }
+
+    @Override
+    public boolean wasBlockedSince(CustomerId customer, Instant time) {
+        return jdbc.sql(
+                        """
+                        select exists (select from account_block
+                                       where customer_id = :id and (ended_at is null or ended_at >= :time))
+                        """)
+                .param("id", customer.value())
+                .param("time", utc(time))
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
+    public List<Buyer> bySpending(Instant since, int max) {
+        return spending("placed_at >= :since", "order by spent desc, customer_id limit :max")
+                .param("since", utc(since))
+                .param("max", max)
+                .query(JdbcBuyerRepository::buyer)
+                .list();
+    }
+
+    @Override
+    public List<Buyer> among(Collection<CustomerId> customers) {
+        return spending("customer_id = any(:ids::uuid[])", "")
+                .param("ids", texts(customers, CustomerId::value))
+                .query(JdbcBuyerRepository::buyer)
+                .list();
+    }
+
+    private JdbcClient.StatementSpec spending(String condition, String order) {
+        return jdbc.sql(
+                        """
+                        select customer_id, sum(kept) as spent, count(*) as orders,
+                               max(placed_at) as last_order_at
+                        from customer_order
+                        join payment on payment.order_id = customer_order.id
+                        left join (select order_id, sum(amount) as amount from dispute
+                                   where status = 'LOST' group by order_id) as lost using (order_id)
+                        cross join lateral greatest(
+                            0, payment.amount - payment.refunded - coalesce(lost.amount, 0)) as kept
+                        where %s and %s and payment.test = :test and kept > 0
+                          and (money_balance >= 0 or way = 'PROVIDER')
+                          and customer_id not in (select customer_id from former_customer)
+                        group by customer_id
+                        %s
+                        """
+                                .formatted(condition, IS_PAID, order))
+                .param("test", mode.get().test());
+    }
+
+    private static Buyer buyer(ResultSet row, int number) throws SQLException {
+        return new Buyer(
+                customer(row),
+                row.getLong("spent"),
+                row.getInt("orders"),
+                instant(row, "last_order_at"));
+    }
+
+    private static CustomerId customer(ResultSet row) throws SQLException {
+        return new CustomerId(row.getObject("customer_id", UUID.class));
+    }
+}

@@ -1,0 +1,350 @@
+package com.winemall.order.orders.persistence;
+
+import static com.winemall.order.orders.persistence.OrderRows.SELECT;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.WireNames;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.StoreId;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.payments.Payment;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Orders in PostgreSQL, one statement for a whole batch.
+@Repository
+class JdbcOrderRepository implements OrderRepository {
+
+    private static final String INSERT = OrderRows.PLACED.insert();
+    private static final String UPDATE = OrderRows.CHANGED.update();
+    private static final String UPDATE_WITH_PAYMENTS =
+            "with orders as (" + UPDATE + ") " + PaymentRows.TABLE.upsert();
+
+    private static final String WITH_THEIR_BOXES =
+            """
+            id = any(:ids::uuid[])
+            or box_id = any(array(select box_id from customer_order where id = any(:ids::uuid[])))
+            """;
+
+    private static final RowMapper<CurrentStatus> CURRENT_STATUS =
+            new SimplePropertyRowMapper<>(CurrentStatus.class, WireNames.CONVERSIONS);
+
+    private final JdbcClient jdbc;
+
+    JdbcOrderRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public void insert(Collection<Order> orders) {
+        if (!orders.isEmpty()) {
+            jdbc.sql(INSERT).params(OrderRows.PLACED.parameters(orders)).update();
+        }
+    }
+
+    /// All transactions lock in the same sequence: first the orders without a box, then whole
+    /// boxes, each ordered by id. Most batches need only the first statement.
+    @Override
+    public List<Order> lock(Set<OrderId> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        var alone = lockWhere("id = any(:ids::uuid[]) and box_id is null", ids);
+        if (alone.size() == ids.size()) {
+            return alone;
+        }
+        return lockWhere(WITH_THEIR_BOXES, ids).stream()
+                .filter(it -> ids.contains(it.id()))
+                .toList();
+    }
+
+    @Override
+    public List<Order> lockBoxes(Set<OrderId> boxIds) {
+        return lockWhere("box_id = any(:ids::uuid[])", boxIds);
+    }
+
+    private List<Order> lockWhere(String condition, Set<OrderId> ids) {
+        return jdbc.sql(SELECT + "where " + condition + " order by id for update")
+                .param("ids", texts(ids, OrderId::value))
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public List<Order> inBox(OrderId boxId) {
+        return jdbc.sql(SELECT + "where box_id = :id order by id")
+                .param("id", boxId.value())
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public List<Order> lockDue(Instant now, Instant resendsDueBy, int max) {
+        return jdbc.sql(
+                        SELECT
+                                + """
+                                where due_at <= :now
+                                  and (status in ('NOTPAYED', 'READY') or due_at <= :resendsDueBy)
+                                order by due_at
+                                limit :max
+                                for update skip locked
+                                """)
+                .param("now", utc(now))
+                .param("resendsDueBy", utc(resendsDueBy))
+                .param("max", max)
+                .query(OrderRows::order)
+                .list();
+    }
+
+    /// Reads the payments in a separate statement instead of a join. A join that has waited for an
+    /// order's lock would return the payment as it was before the wait.
+    @Override
+    public List<Payment> lockPayments(Set<OrderId> ids) {
+        return jdbc.sql(
+                        """
+                        select %s
+                        from payment
+                        where order_id = any(:ids::uuid[])
+                        order by order_id
+                        for update
+                        """
+                                .formatted(PaymentRows.COLUMNS))
+                .param("ids", texts(ids, OrderId::value))
+                .query(PaymentRows::payment)
+                .list();
+    }
+
+    @Override
+    public void update(List<Order> orders, List<Payment> payments) {
+        if (orders.isEmpty()) {
+            PaymentRows.TABLE.store(jdbc, payments);
+        } else if (payments.isEmpty()) {
+            jdbc.sql(UPDATE).params(OrderRows.CHANGED.parameters(orders)).update();
+        } else {
+            jdbc.sql(UPDATE_WITH_PAYMENTS)
+                    .params(OrderRows.CHANGED.parameters(orders))
+                    .params(PaymentRows.TABLE.parameters(payments))
+                    .update();
+        }
+    }
+
+    @Override
+    public Optional<Order> newest() {
+        return jdbc.sql(SELECT + "order by number desc, id desc limit 1")
+                .query(OrderRows::order)
+                .optional();
+    }
+
+    @Override
+    public Set<OrderId> inDoubt() {
+        return jdbc.sql("select id from customer_order where in_doubt")
+                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .set();
+    }
+
+    @Override
+    public boolean anyExists() {
+        return jdbc.sql("select exists (select 1 from customer_order)")
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
+    public Set<OrderId> waitingIn(Collection<StoreId> stores) {
+        if (stores.isEmpty()) {
+            return Set.of();
+        }
+        return jdbc.sql(
+                        """
+                        select id
+                        from customer_order
+                        where status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING', 'PREPARING', 'READY')
+                          and coalesce(pickup ->> 'storeId', fulfilment ->> 'storeId')::uuid in (:stores)
+                        """)
+                .param("stores", stores.stream().map(StoreId::value).toList())
+                .query((row, _) -> new OrderId(row.getObject(1, UUID.class)))
+                .set();
+    }
+
+    @Override
+    public Set<OrderId> awaitingTransfer() {
+        return jdbc.sql(
+                        """
+                        select id
+                        from customer_order
+                        where direct_payment is not null and direct_payment ->> 'way' = 'TRANSFER'
+                          and (status in ('NOTPAYED', 'PAYING') or money_balance < 0)
+                        """)
+                .query((row, _) -> new OrderId(row.getObject(1, UUID.class)))
+                .set();
+    }
+
+    @Override
+    public List<Delivery> deliveriesOf(CustomerId customer) {
+        return jdbc.sql(
+                        """
+                        select id, fulfilment from customer_order
+                        where customer_id = :customer and fulfilment ->> 'type' = 'DELIVERY'
+                        order by id desc
+                        """)
+                .param("customer", customer.value())
+                .query((row, _) -> {
+                    var wanted = Objects.requireNonNull(OrderRows.fulfilment(row));
+                    return new Delivery(
+                            new OrderId(row.getObject("id", UUID.class)),
+                            Objects.requireNonNull(wanted.address()),
+                            wanted.note());
+                })
+                .list();
+    }
+
+    @Override
+    public Map<CustomerId, List<Fulfilment.Address>> addressesOf(Collection<CustomerId> customers) {
+        Map<CustomerId, List<Fulfilment.Address>> addresses = new HashMap<>();
+        jdbc.sql(
+                        """
+                        select customer, fulfilment
+                        from unnest(:customers::uuid[]) as wanted (customer)
+                        cross join lateral (
+                            select distinct fulfilment
+                            from customer_order
+                            where customer_id = customer and fulfilment ->> 'type' = 'DELIVERY'
+                        ) as delivery
+                        """)
+                .param("customers", texts(customers, CustomerId::value))
+                .query(row -> {
+                    var customer = new CustomerId(row.getObject("customer", UUID.class));
+                    var wanted = Objects.requireNonNull(OrderRows.fulfilment(row));
+                    addresses
+                            .computeIfAbsent(customer, _ -> new ArrayList<>())
+                            .add(Objects.requireNonNull(wanted.address()));
+                });
+        return addresses;
+    }
+
+    @Override
+    public List<CurrentStatus> currentStatuses(
+            Collection<CustomerId> customers, Instant since, int max) {
+        return jdbc.sql(
+                        """
+                        select %1$s
+                        from unnest(:customers::uuid[]) as wanted (customer)
+                        cross join lateral (
+                            select %1$s
+                            from customer_order
+                            where customer_id = customer
+                              and (status not in ('DELIVERED', 'COLLECTED', 'STOCK_OUT',
+                                                  'TIMEOUT', 'CANCELLED')
+                                   or updated_at > :since)
+                            order by id desc
+                            limit :each
+                        ) as shown
+                        order by id
+                        """
+                                .formatted(
+                                        "id, customer_id, status, reason, position::bigint, version, updated_at"))
+                .param("customers", texts(customers, CustomerId::value))
+                .param("since", utc(since))
+                .param("each", max)
+                .query(CURRENT_STATUS)
+                .list();
+    }
+
+    @Override
+    public List<Order> findAll(Set<OrderId> ids) {
+        return jdbc.sql(SELECT + "where id = any(:ids::uuid[])")
+                .param("ids", texts(ids, OrderId::value))
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public List<Order> replacementsOf(Set<OrderId> ids) {
+        return jdbc.sql(SELECT + "where replaces = any(:ids::uuid[]) order by id")
+                .param("ids", texts(ids, OrderId::value))
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public Set<OrderId> withDeadlineCountingBefore(Instant time, int max) {
+        return jdbc.sql(
+                        """
+                        select id from customer_order
+                        where due_at is not null and status in ('NOTPAYED', 'READY')
+                          and deadline_counts_from < :time
+                        limit :max
+                        """)
+                .param("time", utc(time))
+                .param("max", max)
+                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .set();
+    }
+
+    @Override
+    public Optional<Order> find(OrderId id) {
+        return jdbc.sql(SELECT + "where id = :id")
+                .param("id", id.value())
+                .query(OrderRows::order)
+                .optional();
+    }
+
+    @Override
+    public List<Order> of(
+            CustomerId customer,
+            @Nullable OrderStatus status,
+            @Nullable OrderId after,
+            long offset,
+            int size) {
+        return jdbc.sql(
+                        SELECT
+                                + """
+                                where customer_id = :customer
+                                  and (:status::text is null or status = :status::text)
+                                  and (:after::uuid is null or id < :after::uuid)
+                                order by id desc
+                                offset :offset
+                                limit :size
+                                """)
+                .param("customer", customer.value())
+                .param("status", Objects.toString(status, null))
+                .param("after", after == null ? null : after.value())
+                .param("offset", offset)
+                .param("size", size)
+                .query(OrderRows::order)
+                .list();
+    }
+
+    @Override
+    public long count(CustomerId customer, @Nullable OrderStatus status) {
+        return jdbc.sql(
+                        """
+                        select count(*)
+                        from customer_order
+                        where customer_id = :customer
+                          and (:status::text is null or status = :status::text)
+                        """)
+                .param("customer", customer.value())
+                .param("status", Objects.toString(status, null))
+                .query(Long.class)
+                .single();
+    }
+}

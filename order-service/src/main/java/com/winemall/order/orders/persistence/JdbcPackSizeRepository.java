@@ -1,0 +1,108 @@
+package com.winemall.order.orders.persistence;
+
+import com.winemall.contracts.Message;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.product.ProductEvent;
+import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
+import com.winemall.contracts.topic.Topics;
+import com.winemall.order.orders.PackSizeRepository;
+import com.winemall.starter.database.pubsub.ChannelListener;
+import com.winemall.starter.database.pubsub.PostgresNotifications;
+import com.winemall.starter.messaging.BatchListener;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// Copies the pack sizes into the table `pack_size`, and keeps them in memory. Each instance reads
+/// them again when it is notified of a change, or may have missed a notification.
+@Component
+class JdbcPackSizeRepository extends BatchListener<ProductEvent> implements PackSizeRepository, ChannelListener {
+
+    private static final String CHANNEL = "pack_size_changed";
+
+    private final JdbcClient jdbc;
+    private final PostgresNotifications notifications;
+    private volatile @Nullable Map<ProductId, Integer> sizes;
+
+    JdbcPackSizeRepository(JdbcClient jdbc, PostgresNotifications notifications) {
+        super(Topics.PRODUCT_EVENTS, "pack-sizes");
+        this.jdbc = jdbc;
+        this.notifications = notifications;
+    }
+
+    @Override
+    public int of(ProductId product) {
+        if (sizes == null) {
+            resync();
+        }
+        return Objects.requireNonNull(sizes).getOrDefault(product, 1);
+    }
+
+    @Override
+    public boolean listensFor(Class<? extends Message> type) {
+        return type == PackSizeChanged.class;
+    }
+
+    @Override
+    protected void handle(List<ProductEvent> events) {
+        // Sorted by id, so that two instances cannot deadlock.
+        only(PackSizeChanged.class, events).stream()
+                .sorted(Comparator.comparing(PackSizeChanged::productId))
+                .forEach(this::store);
+        notifications.sendWithCommit(CHANNEL, List.of("changed"));
+    }
+
+    /// Stores a pack size whose event was lost, whatever the version of the stored one is.
+    void replace(PackSizeChanged event) {
+        jdbc.sql("delete from pack_size where product_id = ?")
+                .param(event.productId().value())
+                .update();
+        handle(List.of(event));
+    }
+
+    private void store(PackSizeChanged event) {
+        jdbc.sql(
+                        """
+                        insert into pack_size (product_id, bottles, version) values (?, ?, ?)
+                        on conflict (product_id) do update
+                        set bottles = excluded.bottles, version = excluded.version
+                        where pack_size.version < excluded.version
+                        """)
+                .params(event.productId().value(), event.packSize(), event.version())
+                .update();
+    }
+
+    @Override
+    public String channel() {
+        return CHANNEL;
+    }
+
+    @Override
+    public void received(String notice) {
+        resync();
+    }
+
+    /// This method is synchronized, so that rows that were read earlier never replace those that
+    /// were read later.
+    @Override
+    public synchronized void resync() {
+        sizes =
+                jdbc
+                        .sql("select product_id, bottles from pack_size")
+                        .query((row, _) ->
+                                Map.entry(
+                                        new ProductId(row.getObject("product_id", UUID.class)),
+                                        row.getInt("bottles")))
+                        .list()
+                        .stream()
+                        .collect(
+                                Collectors.toUnmodifiableMap(
+                                        Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

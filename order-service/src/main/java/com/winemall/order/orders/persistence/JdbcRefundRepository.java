@@ -1,0 +1,164 @@
+package com.winemall.order.orders.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.RefundRepository;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.refunds.RefundState;
+import com.winemall.order.orders.core.refunds.ReturnedMoney;
+import com.winemall.starter.database.jdbc.SqlTable;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The tables `refund` and `returned_money`. Only `due_at` changes without the lock of the order.
+@Repository
+class JdbcRefundRepository implements RefundRepository {
+
+    private static final SqlTable<Refund> TABLE =
+            new SqlTable<>(
+                    "refund",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Refund::id),
+                            column("order_id", "uuid", Refund::orderId),
+                            column("amount", "bigint", Refund::amount),
+                            column("state", "text", Refund::state),
+                            column("attempt", "integer", Refund::attempt),
+                            column("error", "text", Refund::error),
+                            column("settlement", "text", Refund::settlement),
+                            column("settled_by", "text", Refund::settledBy),
+                            column("requested_at", "timestamptz", Refund::requestedAt),
+                            column("since", "timestamptz", Refund::since),
+                            column("due_at", "timestamptz", Refund::dueAt)));
+
+    private static final SqlTable<ReturnedMoney> LEDGER =
+            new SqlTable<>(
+                    "returned_money",
+                    "order_id",
+                    List.of(
+                            column("at", "timestamptz", ReturnedMoney::at),
+                            column("order_id", "uuid", ReturnedMoney::orderId),
+                            column("kind", "text", ReturnedMoney::kind),
+                            column("amount", "bigint", ReturnedMoney::amount)));
+    private static final String COLUMNS = TABLE.names();
+    private static final RowMapper<Refund> ROW = new SimplePropertyRowMapper<>(Refund.class);
+
+    /// This condition matches that of the partial index `refund_open`.
+    private static final String OPEN =
+            "state in ('REQUESTED', 'ACCEPTED', 'HELD', 'FAILED', 'DUE')";
+
+    private static final String LISTED = OPEN + " and (:state::text is null or state = :state)";
+
+    private final JdbcClient jdbc;
+
+    JdbcRefundRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Returns the refunds in the order in which they were requested.
+    @Override
+    public List<Refund> of(Set<OrderId> orders) {
+        return jdbc.sql(
+                        "select %s from refund where order_id = any(:ids::uuid[]) order by requested_at, id"
+                                .formatted(COLUMNS))
+                .param("ids", texts(orders, OrderId::value))
+                .query(ROW)
+                .list();
+    }
+
+    @Override
+    public void store(List<Refund> rows) {
+        TABLE.store(jdbc, rows);
+    }
+
+    @Override
+    public void book(List<ReturnedMoney> entries) {
+        if (!entries.isEmpty()) {
+            jdbc.sql(LEDGER.insert()).params(LEDGER.parameters(entries)).update();
+        }
+    }
+
+    @Override
+    public Optional<Refund> find(UUID id) {
+        return jdbc.sql("select " + COLUMNS + " from refund where id = :id")
+                .param("id", id)
+                .query(ROW)
+                .optional();
+    }
+
+    @Override
+    public void lookNow(OrderId order, Instant now) {
+        jdbc.sql(
+"""
+update refund
+set due_at = :now
+where order_id = :order and state in ('ACCEPTED', 'HELD', 'FAILED', 'REFUNDED')
+""")
+                .param("order", order.value())
+                .param("now", utc(now))
+                .update();
+    }
+
+    @Override
+    public List<Refund> lease(Instant now, Instant until, int max) {
+        return jdbc.sql(
+"""
+update refund
+set due_at = :until
+where id = any(array(
+    select id
+    from refund
+    where due_at <= :now
+    order by due_at
+    limit :max
+    for update skip locked))
+returning %s
+"""
+                                .formatted(COLUMNS))
+                .param("now", utc(now))
+                .param("until", utc(until))
+                .param("max", max)
+                .query(ROW)
+                .list();
+    }
+
+    @Override
+    public List<Refund> open(@Nullable RefundState state, long offset, int size) {
+        return jdbc.sql(
+                        "select %s from refund where %s order by requested_at, id offset :offset limit :size"
+                                .formatted(COLUMNS, LISTED))
+                .param("state", state == null ? null : state.name())
+                .param("offset", offset)
+                .param("size", size)
+                .query(ROW)
+                .list();
+    }
+
+    @Override
+    public long countOpen(@Nullable RefundState state) {
+        return jdbc.sql("select count(*) from refund where " + LISTED)
+                .param("state", state == null ? null : state.name())
+                .query(Long.class)
+                .single();
+    }
+
+    @Override
+    public List<Waiting> waiting() {
+        return jdbc.sql(
+                        "select state, count(*) as refunds, min(since) as oldest from refund where %s group by state"
+                                .formatted(OPEN))
+                .query(new SimplePropertyRowMapper<>(Waiting.class))
+                .list();
+    }
+}

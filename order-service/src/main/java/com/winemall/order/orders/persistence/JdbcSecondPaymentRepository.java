@@ -1,0 +1,68 @@
+package com.winemall.order.orders.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.order.orders.OrderBatchListener;
+import com.winemall.order.orders.SecondPaymentRepository;
+import com.winemall.order.orders.core.rules.OrderBatch;
+import java.util.List;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+@Repository
+class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatchListener {
+
+    /// If the offline payment is withdrawn before the refund, the charge is no longer a second
+    /// payment, but the order's own attempt.
+    private static final String LISTED =
+            "from second_payment join payment using (order_id) where way <> 'PROVIDER' or not is_left";
+
+    private final JdbcClient jdbc;
+
+    JdbcSecondPaymentRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public void stored(OrderBatch batch) {
+        for (var payment : batch.secondPayments()) {
+            jdbc.sql(
+                            """
+                            insert into second_payment (order_id, amount, is_left, found_at)
+                            values (:order, :amount, :left, :at)
+                            on conflict (order_id) do update
+                            set amount = excluded.amount, is_left = excluded.is_left
+                            """)
+                    .param("order", payment.orderId().value())
+                    .param("amount", payment.amount())
+                    .param("left", payment.isLeft())
+                    .param("at", utc(payment.foundAt()))
+                    .update();
+        }
+    }
+
+    /// The order's own payment is due until the provider has answered the refund.
+    @Override
+    public List<Listed> list(long offset, int size) {
+        return jdbc.sql(
+                        """
+                        select order_id, second_payment.amount, found_at,
+                               case when due_at is not null then 'REFUNDING'
+                                    when is_left then 'FAILED' else 'REFUNDED' end as state
+                        %s
+                        order by due_at is null and not is_left, found_at desc, order_id
+                        offset :offset limit :size
+                        """
+                                .formatted(LISTED))
+                .param("offset", offset)
+                .param("size", size)
+                .query(new SimplePropertyRowMapper<>(Listed.class))
+                .list();
+    }
+
+    @Override
+    public long count() {
+        return jdbc.sql("select count(*) " + LISTED).query(Long.class).single();
+    }
+}

@@ -1,0 +1,96 @@
+package com.winemall.order.orders.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.WithdrawalRepository;
+import com.winemall.order.orders.core.refunds.Withdrawal;
+import com.winemall.starter.database.jdbc.SqlTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The table `withdrawal`.
+@Repository
+class JdbcWithdrawalRepository implements WithdrawalRepository {
+
+    private static final SqlTable<Withdrawal> TABLE =
+            new SqlTable<>(
+                    "withdrawal",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Withdrawal::id),
+                            column("order_id", "uuid", Withdrawal::orderId),
+                            column("product_id", "uuid", Withdrawal::productId),
+                            column("name", "text", Withdrawal::name),
+                            column("quantity", "integer", Withdrawal::quantity),
+                            column("status", "text", Withdrawal::status),
+                            column("requested_at", "timestamptz", Withdrawal::requestedAt),
+                            column("settled_at", "timestamptz", Withdrawal::settledAt),
+                            column("refunded_in_advance", "boolean", Withdrawal::refundedInAdvance),
+                            column("deduction", "bigint", Withdrawal::deduction),
+                            column("reason", "text", Withdrawal::reason)));
+
+    private static final String SELECT = "select " + TABLE.names() + " from withdrawal ";
+    private static final RowMapper<Withdrawal> ROW =
+            new SimplePropertyRowMapper<>(Withdrawal.class);
+
+    private final JdbcClient jdbc;
+
+    JdbcWithdrawalRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Returns the withdrawals in the order in which they were requested.
+    @Override
+    public List<Withdrawal> of(Set<OrderId> orders) {
+        return jdbc.sql(SELECT + "where order_id = any(:ids::uuid[]) order by requested_at, id")
+                .param("ids", texts(orders, OrderId::value))
+                .query(ROW)
+                .list();
+    }
+
+    @Override
+    public void store(List<Withdrawal> rows) {
+        TABLE.store(jdbc, rows);
+    }
+
+    @Override
+    public Optional<Withdrawal> find(UUID id) {
+        return jdbc.sql(SELECT + "where id = :id").param("id", id).query(ROW).optional();
+    }
+
+    @Override
+    public List<Withdrawal> page(
+            Withdrawal.@Nullable Status status, @Nullable UUID after, long offset, int size) {
+        return jdbc.sql(
+                        SELECT
+                                + where(status)
+                                + " and (:after::uuid is null or id > :after::uuid) order by id offset :offset limit :size")
+                .param("after", after)
+                .param("offset", offset)
+                .param("size", size)
+                .query(ROW)
+                .list();
+    }
+
+    @Override
+    public long count(Withdrawal.@Nullable Status status) {
+        return jdbc.sql("select count(*) from withdrawal " + where(status))
+                .query(Long.class)
+                .single();
+    }
+
+    private static String where(Withdrawal.@Nullable Status status) {
+        return status == null
+                ? "where (status = 'REQUESTED' or refunded_in_advance)"
+                : "where status = '" + status + "'";
+    }
+}

@@ -1,0 +1,34 @@
+package com.winemall.order.sales;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/// Keeps the members of staff who decide about a release or a ballot apart from its entrants. A
+/// member is one or the other, whichever came first.
+public interface StaffDecisionRepository {
+
+    /// Records that a member is about to decide, unless the member is an entrant. A decision before
+    /// the first entry is not recorded, because it treats all later entrants alike.
+    ///
+    /// An entrant of a ballot has an entry that is not withdrawn. An entrant of a release has a lot
+    /// that is not drawn, a place on the waitlist, or an unpaid order.
+    ///
+    /// @param id the decision ID
+    /// @return false if the member is an entrant
+    boolean add(UUID id, SaleId offer, CustomerId member);
+
+    /// Forgets a decision that was refused.
+    void remove(UUID id);
+
+    Set<CustomerId> whoDecided(SaleId offer, Collection<CustomerId> among);
+
+    /// Returns empty unless the order is of a sale, and its bottles can still go back to it.
+    Optional<OpenOrder> openOrder(OrderId id);
+
+    record OpenOrder(SaleId offerId, CustomerId customerId) {}
+}

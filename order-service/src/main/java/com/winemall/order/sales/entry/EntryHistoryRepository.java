@@ -1,0 +1,192 @@
+package com.winemall.order.sales.entry;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.order.EntryDecided;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import com.winemall.starter.web.Paging;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The table `sale_entry`, and the customers who hold units of a release.
+@Repository
+public class EntryHistoryRepository implements RetentionPolicyProvider {
+
+    private static final Duration KEPT_AFTER_THE_END = Duration.ofDays(30);
+
+    private final JdbcClient jdbc;
+    private final IdGenerator ids;
+    private final Clock clock;
+
+    EntryHistoryRepository(JdbcClient jdbc, IdGenerator ids, Clock clock) {
+        this.jdbc = jdbc;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// Stores the first result of each kind that a customer got. Later and redelivered results of
+    /// the same kind are ignored, and so are those of a release whose entries have been deleted.
+    void add(List<EntryDecided> results) {
+        jdbc.sql(
+                        """
+                        insert into sale_entry (
+                            id, sale_id, customer_id, outcome, order_id, number, decided_at)
+                        select id, sale_id, customer_id, outcome, order_id, number, decided_at
+                        from unnest(
+                                 :ids::uuid[], :events::uuid[], :customers::uuid[],
+                                 :outcomes::text[], :orders::uuid[], :numbers::bigint[],
+                                 :times::timestamptz[])
+                             as result (id, sale_id, customer_id, outcome, order_id, number,
+                                        decided_at)
+                        where not exists (select from sale
+                                          where sale.id = sale_id and sale.ends_at < :before)
+                        on conflict on constraint sale_entry_once do nothing
+                        """)
+                .param("ids", texts(results, _ -> ids.next()))
+                .param("events", texts(results, EntryDecided::saleId))
+                .param("customers", texts(results, EntryDecided::customerId))
+                .param("outcomes", texts(results, EntryDecided::outcome))
+                .param("orders", texts(results, EntryDecided::orderId))
+                .param("numbers", texts(results, EntryDecided::number))
+                .param("times", texts(results, EntryDecided::decidedAt))
+                .param("before", utc(clock.instant().minus(KEPT_AFTER_THE_END)))
+                .update();
+    }
+
+    /// Lists the results of a release's entries, the newest first.
+    ///
+    /// @param outcome the outcome filter, or null for all outcomes
+    public List<PastEntry> page(SaleId event, @Nullable EntryOutcome outcome, Paging paging) {
+        return jdbc.sql(
+                        """
+                        select id, customer_id, outcome, order_id, number, decided_at as at
+                        from sale_entry
+                        where sale_id = :event
+                          and (:outcome::text is null or outcome = :outcome)
+                          and (:after::uuid is null or id < :after::uuid)
+                        order by id desc
+                        offset :offset
+                        limit :size
+                        """)
+                .param("event", event.value())
+                .param("outcome", outcome == null ? null : outcome.name())
+                .param("after", paging.after())
+                .param("offset", paging.offset())
+                .param("size", paging.size())
+                .query(new SimplePropertyRowMapper<>(PastEntry.class))
+                .list();
+    }
+
+    public long count(SaleId event, @Nullable EntryOutcome outcome) {
+        return jdbc.sql(
+                        """
+                        select count(*)
+                        from sale_entry
+                        where sale_id = :event
+                          and (:outcome::text is null or outcome = :outcome)
+                        """)
+                .param("event", event.value())
+                .param("outcome", outcome == null ? null : outcome.name())
+                .query(Long.class)
+                .single();
+    }
+
+    /// Customers whose bottles of one item are set aside and not paid for, in the order of their
+    /// numbers.
+    ///
+    /// @param paging the page request, whose cursor is a holder's order ID
+    public List<Holder> holders(SaleId event, Paging paging) {
+        return jdbc.sql(
+                        """
+                        select place.number, place.person as customer_id,
+                               place.reference as order_id, place.quantity,
+                               sale_order.status as order_status,
+                               place.admitted_at as since, sale_order.payment_due_at
+                        from place
+                        join pool_item using (pool_id, item)
+                        join sale_order on sale_order.id = place.reference and sale_id = :event
+                        where item_id = :event
+                          and place.state = 'ADMITTED'
+                          and (:after::uuid is null
+                               or place.number > (select min(number)
+                                                  from place
+                                                  where reference = :after::uuid))
+                        order by place.number
+                        offset :offset
+                        limit :size
+                        """)
+                .param("event", event.value())
+                .param("after", paging.after())
+                .param("offset", paging.offset())
+                .param("size", paging.size())
+                .query(new SimplePropertyRowMapper<>(Holder.class))
+                .list();
+    }
+
+    public long countHolders(SaleId event) {
+        return jdbc.sql(
+                        """
+                        select count(*) from place join pool_item using (pool_id, item)
+                        where item_id = :event and place.state = 'ADMITTED'
+                        """)
+                .param("event", event.value())
+                .query(Long.class)
+                .single();
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable(
+                        "sale_entry",
+                        "sale_id = any(array(select id from sale where ends_at < :before))",
+                        KEPT_AFTER_THE_END));
+    }
+
+    /// A recorded entry attempt in a release.
+    ///
+    /// @param id the entry ID
+    /// @param customerId the customer ID
+    /// @param outcome the entry outcome. Newer versions may add values
+    /// @param orderId the resulting order's ID, if any
+    /// @param number the admission sequence number, starting at 1
+    /// @param at the time of the attempt
+    public record PastEntry(
+            UUID id,
+            CustomerId customerId,
+            String outcome,
+            @Nullable OrderId orderId,
+            @Nullable Long number,
+            Instant at) {}
+
+    /// A customer with reserved, unpaid units in a release.
+    ///
+    /// @param number the admission sequence number, starting at 1
+    /// @param customerId the customer ID
+    /// @param orderId the order ID
+    /// @param quantity the number of units reserved
+    /// @param orderStatus the current order status
+    /// @param since when the customer was admitted
+    /// @param paymentDueAt the payment deadline; absent while the order is pending
+    public record Holder(
+            long number,
+            CustomerId customerId,
+            OrderId orderId,
+            int quantity,
+            String orderStatus,
+            Instant since,
+            @Nullable Instant paymentDueAt) {}
+}

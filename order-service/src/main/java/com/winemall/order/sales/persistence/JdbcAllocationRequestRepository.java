@@ -1,0 +1,189 @@
+package com.winemall.order.sales.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.orders.BuyerRepository;
+import com.winemall.order.sales.AllocationRequestRepository;
+import com.winemall.order.sales.core.allocation.AllocationRequest;
+import com.winemall.starter.database.jdbc.SqlTable;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The table `wish`.
+@Repository
+class JdbcAllocationRequestRepository implements AllocationRequestRepository {
+
+    private static final String OF_RELEASE =
+            """
+            select id, (select offer_id from sale where sale.id = wish.sale_id) as event_id,
+                   customer_id, quantity, wished_at as requested_at, granted, order_id
+            from wish
+            where sale_id = :release
+            """;
+    private static final RowMapper<AllocationRequest> ROW =
+            new SimplePropertyRowMapper<>(AllocationRequest.class);
+    private static final SqlTable<AllocationRequest> DECIDED =
+            new SqlTable<>(
+                    "wish",
+                    "id",
+                    List.of(
+                            column("id", "uuid", AllocationRequest::id),
+                            column("granted", "integer", AllocationRequest::granted),
+                            column("order_id", "uuid", AllocationRequest::orderId),
+                            column("considered", "boolean", _ -> true)));
+
+    private final JdbcClient jdbc;
+    private final BuyerRepository buyers;
+
+    JdbcAllocationRequestRepository(JdbcClient jdbc, BuyerRepository buyers) {
+        this.jdbc = jdbc;
+        this.buyers = buyers;
+    }
+
+    @Override
+    public boolean canRequest(SaleId release, CustomerId customer) {
+        return jdbc.sql(
+                        """
+                        select exists (
+                            select from sale_order
+                            where sale_id = :release and customer_id = :customer
+                              and quantity > 0 and not is_ended)
+                        """)
+                .param("release", release.value())
+                .param("customer", customer.value())
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
+    public boolean put(AllocationRequest request) {
+        int changed =
+                jdbc.sql(
+                                """
+                                insert into wish (id, sale_id, customer_id, quantity, wished_at)
+                                values (:id, :release, :customer, :quantity, :at)
+                                on conflict on constraint wish_once_per_customer
+                                do update set quantity = excluded.quantity where wish.order_id is null
+                                """)
+                        .param("id", request.id())
+                        .param("release", request.eventId().value())
+                        .param("customer", request.customerId().value())
+                        .param("quantity", request.quantity())
+                        .param("at", utc(request.requestedAt()))
+                        .update();
+        return changed > 0;
+    }
+
+    @Override
+    public void remove(SaleId release, CustomerId customer) {
+        jdbc.sql(
+                        """
+                        delete from wish
+                        where sale_id = :release and customer_id = :customer and order_id is null
+                        """)
+                .param("release", release.value())
+                .param("customer", customer.value())
+                .update();
+    }
+
+    @Override
+    public Optional<AllocationRequest> find(SaleId release, CustomerId customer) {
+        return jdbc.sql(OF_RELEASE + "and customer_id = :customer")
+                .param("release", release.value())
+                .param("customer", customer.value())
+                .query(ROW)
+                .optional();
+    }
+
+    @Override
+    public List<AllocationRequest> page(
+            SaleId release, @Nullable UUID after, long offset, int size) {
+        return ofPresentCustomers(
+                        release,
+                        """
+                        and (:after::uuid is null or (order_id is not null, id) >
+                             (select order_id is not null, id from wish where id = :after::uuid))
+                        order by order_id is not null, id
+                        offset :offset limit :size
+                        """)
+                .param("after", after)
+                .param("offset", offset)
+                .param("size", size)
+                .query(ROW)
+                .list();
+    }
+
+    @Override
+    public long count(SaleId release) {
+        return ofPresentCustomers(release, "").query((_, _) -> true).list().size();
+    }
+
+    @Override
+    public Optional<AllocationRequest> lock(SaleId release, UUID id) {
+        return ofPresentCustomers(release, "and id = :id for update")
+                .param("id", id)
+                .query(ROW)
+                .optional();
+    }
+
+    List<AllocationRequest> lockNext(SaleId release, int max) {
+        return ofPresentCustomers(
+                        release,
+                        """
+                        and order_id is null and not considered
+                        and exists (select from sale_order
+                                    where sale_order.sale_id = wish.sale_id
+                                      and sale_order.customer_id = wish.customer_id
+                                      and sale_order.quantity > 0 and not is_ended)
+                        order by id
+                        limit :max
+                        for update
+                        """)
+                .param("max", max)
+                .query(ROW)
+                .list();
+    }
+
+    /// Selects the requests of a release without those of customers who have deleted their
+    /// accounts.
+    private JdbcClient.StatementSpec ofPresentCustomers(SaleId release, String conditions) {
+        var customers =
+                jdbc.sql("select customer_id from wish where sale_id = :release")
+                        .param("release", release.value())
+                        .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                        .list();
+        return jdbc.sql(OF_RELEASE + "and customer_id <> all(:former::uuid[])\n" + conditions)
+                .param("release", release.value())
+                .param("former", texts(buyers.whoLeft(customers), CustomerId::value));
+    }
+
+    @Override
+    public void storeDecided(List<AllocationRequest> requests) {
+        if (!requests.isEmpty()) {
+            jdbc.sql(DECIDED.update()).params(DECIDED.parameters(requests)).update();
+        }
+    }
+
+    @Override
+    public void reopen(Collection<OrderId> orders) {
+        jdbc.sql(
+                        """
+                        update wish set granted = null, order_id = null
+                        where order_id = any(:orders::uuid[])
+                        """)
+                .param("orders", texts(orders, OrderId::value))
+                .update();
+    }
+}

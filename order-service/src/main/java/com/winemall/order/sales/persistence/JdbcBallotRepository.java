@@ -1,0 +1,241 @@
+package com.winemall.order.sales.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import com.winemall.firstcome.postgres.LotteryRepository;
+import com.winemall.order.orders.BuyerRepository;
+import com.winemall.order.sales.BallotRepository;
+import com.winemall.order.sales.core.ballot.BallotEntry;
+import com.winemall.order.sales.core.ballot.BallotFileKind;
+import com.winemall.order.sales.core.ballot.BallotLot;
+import com.winemall.order.sales.core.ballot.BallotRecordRepository;
+import com.winemall.order.sales.core.sale.BallotTerms;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.SimplePropertyRowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Repository;
+
+@Repository
+class JdbcBallotRepository implements BallotRepository {
+
+    private final JdbcClient jdbc;
+    private final LotteryRepository lotteries;
+    private final BuyerRepository buyers;
+
+    JdbcBallotRepository(JdbcClient jdbc, LotteryRepository lotteries, BuyerRepository buyers) {
+        this.jdbc = jdbc;
+        this.lotteries = lotteries;
+        this.buyers = buyers;
+    }
+
+    @Override
+    public BallotRecordRepository recordsOf(SaleId offer) {
+        return new JdbcBallotRecordRepository(offer, jdbc, lotteries, buyers);
+    }
+
+    /// Only an instance of version 1.0.0 ends a ballot whose outcomes do not show its end yet.
+    @Override
+    public Optional<SaleId> lockDue(Instant now) {
+        return jdbc.sql(
+                        """
+                        select sale.id from ballot join sale on sale.id = ballot.offer_id
+                        where deleted_at is null
+                          and (step <> 'DONE'
+                                   and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz) <= :now
+                               or step = 'DONE' and outcomes @> '{"wines": [{"closed": false}]}'
+                               or exists (select from won_order_change where offer_id = ballot.offer_id))
+                        order by ballot.due_at nulls first
+                        limit 1
+                        for no key update of sale skip locked
+                        """)
+                .param("now", utc(now))
+                .query((row, _) -> new SaleId(row.getObject("id", UUID.class)))
+                .optional();
+    }
+
+    @Override
+    public void lockEntries(SaleId offer) {
+        JdbcSaleRepository.lockList(jdbc, "pg_advisory_xact_lock_shared", offer);
+    }
+
+    @Override
+    public Map<SaleId, BallotTerms> awaitingBeacon(Instant now) {
+        return jdbc
+                .sql(
+                        """
+                        select sale.id, ballot_terms from ballot join sale on sale.id = ballot.offer_id
+                        where step = 'LISTED' and deleted_at is null
+                          and (ballot_terms ->> 'drawAt')::timestamptz <= :now
+                          and ballot_terms ->> 'beacon' is not null and progress ->> 'beacon' is null
+                        """)
+                .param("now", utc(now))
+                .query((row, _) ->
+                        Map.entry(
+                                new SaleId(row.getObject("id", UUID.class)),
+                                JdbcBallotRecordRepository.JSON.readValue(
+                                        row.getString("ballot_terms"), BallotTerms.class)))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// The rows are written in the order of the customers, to avoid deadlocks.
+    @Override
+    public Set<CustomerId> enter(SaleId offer, Collection<Entrant> entrants, Instant now) {
+        return jdbc.sql(
+                        """
+                        insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer, mailbox, entered_at)
+                        select :offer, customer_id, person, translate(units, '[]', '{}')::integer[], fewer, mailbox, :now
+                        from unnest(:customers::uuid[], :persons::text[], :units::text[], :fewer::boolean[], :mailboxes::text[])
+                             as entrant (customer_id, person, units, fewer, mailbox)
+                        order by customer_id
+                        on conflict (offer_id, customer_id) do update
+                        set units = excluded.units, accepts_fewer = excluded.accepts_fewer, withdrawn = false,
+                            mailbox = coalesce(ballot_entry.mailbox, excluded.mailbox)
+                        where ballot_entry.withdrawn
+                           or (ballot_entry.units, ballot_entry.accepts_fewer) <> (excluded.units, excluded.accepts_fewer)
+                           or ballot_entry.mailbox is null and excluded.mailbox is not null
+                        returning customer_id
+                        """)
+                .param("offer", offer.value())
+                .param("now", utc(now))
+                .param("customers", texts(entrants, it -> it.entry().customerId()))
+                .param("persons", texts(entrants, it -> it.entry().person()))
+                .param("units", texts(entrants, it -> it.entry().units()))
+                .param("fewer", texts(entrants, it -> it.entry().acceptsFewer()))
+                .param("mailboxes", texts(entrants, Entrant::mailbox))
+                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                .set();
+    }
+
+    @Override
+    public boolean exclude(
+            SaleId offer, CustomerId customer, String reason, String staff, Instant now) {
+        int changed =
+                jdbc.sql(
+                                """
+                                update ballot_entry set excluded_by = :staff, exclusion_reason = :reason, excluded_at = :now
+                                where offer_id = :offer and customer_id = :customer
+                                  and (excluded_by is null or exclusion_reason is distinct from :reason)
+                                """)
+                        .param("offer", offer.value())
+                        .param("customer", customer.value())
+                        .param("staff", staff)
+                        .param("reason", reason)
+                        .param("now", utc(now))
+                        .update();
+        return changed > 0;
+    }
+
+    @Override
+    public boolean readmit(SaleId offer, CustomerId customer) {
+        int changed =
+                jdbc.sql(
+                                """
+                                update ballot_entry set excluded_by = null, exclusion_reason = null, excluded_at = null
+                                where offer_id = ? and customer_id = ? and excluded_by is not null
+                                """)
+                        .params(offer.value(), customer.value())
+                        .update();
+        return changed > 0;
+    }
+
+    @Override
+    public Optional<BallotEntry> entryOf(SaleId offer, CustomerId customer) {
+        return jdbc.sql(
+                        JdbcBallotRecordRepository.ENTRIES
+                                + "where offer_id = ? and customer_id = ? and not withdrawn")
+                .params(offer.value(), customer.value())
+                .query(JdbcBallotRecordRepository::entry)
+                .optional();
+    }
+
+    @Override
+    public List<BallotLot> lotsOf(SaleId offer, CustomerId customer) {
+        return jdbc.sql(JdbcBallotRecordRepository.LOTS + "where offer_id = ? and customer_id = ?")
+                .params(offer.value(), customer.value())
+                .query(JdbcBallotRecordRepository::lot)
+                .list();
+    }
+
+    @Override
+    public int countEntries(SaleId offer) {
+        return jdbc.sql(
+                        "select count(*) from ballot_entry where offer_id = :offer and not withdrawn")
+                .param("offer", offer.value())
+                .query(Integer.class)
+                .single();
+    }
+
+    @Override
+    public List<Winner> winners(SaleId offer, long offset, int max) {
+        return jdbc.sql(
+                        """
+                        select sale.product_id, place, customer_id, order_id, granted as quantity,
+                               (select status from sale_order where id = lot.order_id limit 1) as order_status
+                        from ballot_lot lot join sale on sale.id = lot.sale_id
+                        where lot.offer_id = :offer and granted > 0 and order_id is not null
+                        order by lot.sale_id, place
+                        offset :offset limit :max
+                        """)
+                .param("offer", offer.value())
+                .param("offset", offset)
+                .param("max", max)
+                .query(new SimplePropertyRowMapper<>(Winner.class))
+                .list();
+    }
+
+    @Override
+    public long countWinners(SaleId offer) {
+        return jdbc.sql(
+                        "select count(*) from ballot_lot where offer_id = :offer and granted > 0 and order_id is not null")
+                .param("offer", offer.value())
+                .query(Long.class)
+                .single();
+    }
+
+    @Override
+    public byte[] parts(SaleId offer, BallotFileKind file, int first, int last) {
+        return jdbc.sql(
+                        """
+                        select coalesce(string_agg(lines, '' order by part), '') from ballot_file
+                        where offer_id = :offer and file = :file and part between :first and :last
+                        """)
+                .param("offer", offer.value())
+                .param("file", file.name())
+                .param("first", first)
+                .param("last", last)
+                .query((row, _) -> row.getString(1).getBytes(StandardCharsets.UTF_8))
+                .single();
+    }
+
+    /// The hashes of mailboxes and the reasons of exclusions are personal data, which an ended
+    /// ballot no longer needs.
+    @Scheduled(fixedDelay = 10, initialDelay = 10, timeUnit = TimeUnit.MINUTES)
+    void erasePersonalData() {
+        jdbc.sql(
+                        """
+                        update ballot_entry set mailbox = null, exclusion_reason = null
+                        where (offer_id, customer_id) in (
+                            select entry.offer_id, customer_id
+                            from ballot_entry entry
+                            where (mailbox is not null or exclusion_reason is not null)
+                              and not exists (select from sale where offer_id = entry.offer_id and status <> 'CLOSED')
+                            limit 10000)
+                        """)
+                .update();
+    }
+}

@@ -1,0 +1,188 @@
+package com.winemall.order.sales.persistence;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.core.allocation.AllocationRequest;
+import com.winemall.order.sales.core.ballot.BallotRecordRepository;
+import com.winemall.order.sales.core.rules.SaleRecordRepository;
+import com.winemall.order.sales.core.sale.SaleStatus;
+import com.winemall.order.sales.core.shares.AllocationBalances;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// What the tables of this module, and the view `sale_order`, have about one sale.
+record JdbcSaleRecordRepository(
+        SaleId id,
+        JdbcClient jdbc,
+        JdbcAllocationRepository allocations,
+        JdbcAllocationRequestRepository requests,
+        BallotRecordRepository ballot)
+        implements SaleRecordRepository {
+
+    /// The orders of the sale, with those that staff have granted for its allocation requests.
+    private static final String ORDERS =
+            """
+            from sale_order
+            where id in (select id from sale_order where sale_id in (:id)
+                         union select order_id from wish where sale_id in (:id))
+              and (sale_id in (:id) or sale_id is null)
+            """;
+
+    @Override
+    public AllocationBalances holdings() {
+        return allocations.holdings(id);
+    }
+
+    @Override
+    public AllocationBalances holdingsOf(CustomerId customer) {
+        return allocations.holdingsOf(id, Set.of(customer));
+    }
+
+    @Override
+    public boolean hasCustomers() {
+        return isTrue(
+                """
+                select exists (select from place join pool_item using (pool_id, item) where item_id = :id)
+                    or exists (select from lot join sale on offer_id = pool_id and item_position = any(items)
+                               where id = :id and lot.state <> 'LEFT')
+                    or exists (select from sale_order where sale_id = :id)
+                    or exists (select from ballot_entry where offer_id = :id and not withdrawn)
+                """);
+    }
+
+    @Override
+    public boolean hasWaitingCustomers() {
+        return isTrue(
+                """
+                select exists (select from place join pool_item using (pool_id, item)
+                               where item_id = :id and place.state = 'WAITING')
+                    or exists (select from lot join sale on offer_id = pool_id and item_position = any(items)
+                               where id = :id and lot.state = 'UNDRAWN')
+                """);
+    }
+
+    @Override
+    public List<CustomerId> participants(@Nullable UUID after, int max) {
+        return sql("""
+        select customer_id
+        from (select person as customer_id from place join pool_item using (pool_id, item)
+              where item_id = :id and place.state <> 'REFUSED'
+              union
+              select person from lot join sale on offer_id = pool_id and item_position = any(items)
+              where id = :id and lot.state = 'UNDRAWN'
+              union
+              select customer_id from allocation_share
+              join sale on sale.id = allocation_id
+              where allocation_id = :id and offered_at is not null
+              union
+              (select customer_id from ballot_entry
+               where offer_id = (select offer_id from sale where id = :id) and not withdrawn
+                 and units[(select item_position + 1 from sale where id = :id)] > 0
+                 and customer_id > coalesce(:after::uuid, '00000000-0000-0000-0000-000000000000')
+               order by customer_id limit :max)
+              union
+              select customer_id from allocation_log
+              where allocation_id = :id and order_id is not null) as participant
+        where :after::uuid is null or customer_id > :after::uuid
+        order by customer_id
+        limit :max
+        """)
+                .param("after", after)
+                .param("max", max)
+                .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                .list();
+    }
+
+    @Override
+    public boolean isTargetRelease() {
+        return isTrue(
+                "select exists (select from sale where transfer_to = :id and status <> 'CLOSED')");
+    }
+
+    @Override
+    public SaleStatus statusOf(SaleId other) {
+        return jdbc.sql("select status from sale where id = :id")
+                .param("id", other.value())
+                .query((row, _) -> SaleStatus.valueOf(row.getString("status")))
+                .single();
+    }
+
+    @Override
+    public boolean hasUndecidedOrders() {
+        return isTrue(
+                "select exists (select from sale_order where sale_id = :id and is_undecided)");
+    }
+
+    /// The order is random, so that orders which have to wait do not keep the others from their
+    /// turn.
+    @Override
+    public Set<OrderId> cancellableOrders(int max) {
+        return sql("select id "
+                        + ORDERS
+                        + "and is_cancellable and quantity > 0 order by random() limit :max")
+                .param("max", max)
+                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .set();
+    }
+
+    @Override
+    public OrderCounts orderCounts() {
+        return orderCounts(jdbc, List.of(id));
+    }
+
+    /// An order that has lost its lines of these items counts as cancelled. One that was sent and
+    /// refunded in full still counts as sent.
+    static OrderCounts orderCounts(JdbcClient jdbc, List<SaleId> items) {
+        return jdbc.sql(
+                        """
+                        select count(*) filter (where has_lines and not is_ended and not has_left) as open,
+                               count(*) filter (where is_cancelled or not has_lines) as cancelled,
+                               coalesce(array_agg(id order by id) filter (where has_lines and has_left), '{}') as sent
+                        from (select id, is_ended, has_left, is_cancelled,
+                                     sum(quantity) > 0 or has_left and not exists (
+                                         select from sale_order other
+                                         where other.id = sale_order.id and other.quantity > 0) as has_lines
+                              %s
+                              group by id, is_ended, has_left, is_cancelled) as counted
+                        """
+                                .formatted(ORDERS))
+                .param("id", items.stream().map(SaleId::value).toList())
+                .query(RecordMapper.of(OrderCounts.class))
+                .single();
+    }
+
+    @Override
+    public UnitsLeft unitsLeft() {
+        return sql("""
+        select (quantity - taken - (
+                    select coalesce(sum(case when has_units then coalesce(units_kept, wish.granted)
+                                                 else written_off end), 0)
+                    from wish join sale_order on sale_order.id = wish.order_id
+                    where wish.sale_id = :id))::integer as free,
+               exists (select from sale_order
+                       where sale_id = :id
+                         and (is_unpaid or is_ended and has_units)) as may_grow
+        from pool_item where item_id = :id
+        """)
+                .query(UnitsLeft.class)
+                .single();
+    }
+
+    @Override
+    public List<AllocationRequest> lockNextRequests(int max) {
+        return requests.lockNext(id, max);
+    }
+
+    private boolean isTrue(String query) {
+        return sql(query).query(Boolean.class).single();
+    }
+
+    private JdbcClient.StatementSpec sql(String query) {
+        return jdbc.sql(query).param("id", id.value());
+    }
+}

@@ -1,0 +1,83 @@
+package com.winemall.order.sales.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.StaffDecisionRepository;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import org.springframework.transaction.annotation.Transactional;
+
+@Repository
+class JdbcStaffDecisionRepository implements StaffDecisionRepository {
+
+    private final JdbcClient jdbc;
+
+    JdbcStaffDecisionRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// An entry to a ballot shares this lock, so it cannot pass a decision of the same member.
+    @Override
+    @Transactional
+    public boolean add(UUID id, SaleId offer, CustomerId member) {
+        JdbcSaleRepository.lockList(jdbc, "pg_advisory_xact_lock", offer);
+        return jdbc.sql(
+                        """
+                        with entrant as (
+                            select from ballot_entry where offer_id = :offer and customer_id = :member and not withdrawn
+                            union all
+                            select from lot where pool_id = :offer and person = :member and state = 'UNDRAWN'
+                            union all
+                            select from place where pool_id = :offer and person = :member and state in ('WAITING', 'ADMITTED')),
+                        added as (
+                            insert into sale_decision (id, offer_id, member_id)
+                            select :id, :offer, :member
+                            where not exists (select from entrant)
+                              and (exists (select from ballot_entry where offer_id = :offer)
+                                   or exists (select from lot where pool_id = :offer)
+                                   or exists (select from place where pool_id = :offer)))
+                        select not exists (select from entrant)
+                        """)
+                .param("id", id)
+                .param("offer", offer.value())
+                .param("member", member.value())
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
+    public void remove(UUID id) {
+        jdbc.sql("delete from sale_decision where id = ?").param(id).update();
+    }
+
+    @Override
+    public Set<CustomerId> whoDecided(SaleId offer, Collection<CustomerId> among) {
+        return jdbc.sql(
+                        "select member_id from sale_decision where offer_id = :offer and member_id = any(:among::uuid[])")
+                .param("offer", offer.value())
+                .param("among", texts(among, CustomerId::value))
+                .query((row, _) -> new CustomerId(row.getObject("member_id", UUID.class)))
+                .set();
+    }
+
+    @Override
+    public Optional<OpenOrder> openOrder(OrderId id) {
+        return jdbc.sql(
+                        """
+                        select offer_id, customer_id from sale_order
+                        where id = ? and offer_id is not null and not is_ended and not has_left
+                        limit 1
+                        """)
+                .param(id.value())
+                .query(RecordMapper.of(OpenOrder.class))
+                .optional();
+    }
+}

@@ -1,0 +1,87 @@
+package com.winemall.product.catalogue;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.ProductId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Gatherers;
+import org.springframework.jdbc.core.RowCallbackHandler;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/// The bulk SQL writes of the catalogue. [ProductWriter] adds and changes whole products.
+@Repository
+public class ProductRepository {
+
+    /// Each changed row also writes the search indexes. On a busy server, one statement for
+    /// thousands of rows could take longer than the connection's timeout.
+    private static final int PRICES_PER_STATEMENT = 200;
+
+    private final JdbcClient jdbc;
+    private final FormerPriceRepository formerPrices;
+
+    ProductRepository(JdbcClient jdbc, FormerPriceRepository formerPrices) {
+        this.jdbc = jdbc;
+        this.formerPrices = formerPrices;
+    }
+
+    /// Creates the stock of new products, with its first movement.
+    void addInitialStock(Map<ProductId, NewProduct> products, Instant now) {
+        var added = products.entrySet();
+
+        jdbc.sql(
+                        """
+                        with added as (
+                            insert into stock (product_id, on_hand, for_sale)
+                            select * from unnest(:ids::uuid[], :units::integer[], :forSale::boolean[])
+                            returning product_id, on_hand)
+                        insert into stock_movement (product_id, kind, quantity, reference, at)
+                        select product_id, 'INITIAL', on_hand, 'initial', :now from added
+                        """)
+                .param("ids", texts(added, Map.Entry::getKey))
+                .param("units", ints(added, it -> it.getValue().availability().initialStock()))
+                .param("forSale", booleans(added, it -> it.getValue().takesOrders()))
+                .param("now", utc(now))
+                .update();
+    }
+
+    /// Gives other prices to products that the caller has locked. It loads no entities, so that one
+    /// transaction can change thousands.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void changePrices(Map<ProductId, Long> prices, Instant now) {
+        prices.entrySet().stream()
+                .gather(Gatherers.windowFixed(PRICES_PER_STATEMENT))
+                .forEach(batch -> storePrices(batch, now));
+    }
+
+    private void storePrices(List<Map.Entry<ProductId, Long>> prices, Instant now) {
+        Map<ProductId, Long> endedPrices = new HashMap<>();
+        jdbc.sql(
+                        """
+                        update product p set price = next.price, updated_at = :now
+                        from unnest(:ids::uuid[], :prices::bigint[]) next (id, price)
+                        join product ended on ended.id = next.id
+                        where p.id = next.id
+                        returning p.id, ended.price
+                        """)
+                .param("ids", texts(prices, Map.Entry::getKey))
+                .param("prices", texts(prices, Map.Entry::getValue))
+                .param("now", utc(now))
+                .query(
+                        (RowCallbackHandler)
+                                row ->
+                                        endedPrices.put(
+                                                new ProductId(row.getObject("id", UUID.class)),
+                                                row.getLong("price")));
+        formerPrices.add(endedPrices, now);
+    }
+}

@@ -1,0 +1,60 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Stock and holds, as far as commands need them.
+public interface StockRepository {
+
+    /// Locks the stock of these products and of the sales' allotments, ordered by product id, ends
+    /// its expired holds, and reads the previous holds of the orders. An unknown product has no
+    /// stock in the batch.
+    ///
+    /// @param withAllClaims whether to add all open allotments of these products, and all orders
+    ///   whose units are in the shop
+    StockBatch load(
+            Set<ProductId> products,
+            Set<OrderId> orders,
+            Set<SaleId> sales,
+            boolean withAllClaims,
+            Instant now);
+
+    default StockBatch load(
+            Set<ProductId> products, Set<OrderId> orders, Set<SaleId> sales, Instant now) {
+        return load(products, orders, sales, false, now);
+    }
+
+    default StockBatch load(Set<ProductId> products, Instant now) {
+        return load(products, Set.of(), Set.of(), now);
+    }
+
+    void store(StockBatch batch);
+
+    boolean isInLedger(ProductId productId, StockMovement.Kind kind, String reference);
+
+    /// Products with expired holds, with expired waits, with a short order that was sent, or with
+    /// enough free units for the first backorder.
+    List<ProductId> toSweep(Instant now, int max);
+
+    /// Stores and returns the positions of backorders that have moved up.
+    List<Hold> updatePositions(int max);
+
+    /// @param soon the time up to which holds count as expiring
+    Holds holds(Instant now, Instant soon);
+
+    /// @param held the number of holds that have units
+    /// @param expiring how many of those expire soon
+    /// @param overdue how many of those have expired without being released
+    /// @param waiting the number of backorders
+    /// @param waitingSince when the first of them joined
+    record Holds(
+            long held, long expiring, long overdue, long waiting, @Nullable Instant waitingSince) {}
+
+    /// Locks the stock and returns the version of the next event about the product.
+    long nextVersion(ProductId productId);
+}

@@ -1,0 +1,347 @@
+package com.winemall.product.stock.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.longs;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.product.TitleColumns;
+import com.winemall.product.stock.Deficit;
+import com.winemall.product.stock.Hold;
+import com.winemall.product.stock.ReorderPolicy;
+import com.winemall.product.stock.Stock;
+import com.winemall.product.stock.StockBatch;
+import com.winemall.product.stock.StockMovement;
+import com.winemall.product.stock.StockRepository;
+import com.winemall.product.stock.StockRepository.Holds;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The tables `stock` and `stock_movement`. The number of statements does not depend on the number
+/// of orders.
+@Repository
+class JdbcStockRepository implements StockRepository {
+
+    private final JdbcClient jdbc;
+    private final JdbcHoldRepository holds;
+    private final JdbcAllotmentRepository allotments;
+    private final JdbcEarmarkRepository earmarks;
+
+    JdbcStockRepository(JdbcClient jdbc, JdbcHoldRepository holds, JdbcAllotmentRepository allotments, JdbcEarmarkRepository earmarks) {
+        this.jdbc = jdbc;
+        this.holds = holds;
+        this.allotments = allotments;
+        this.earmarks = earmarks;
+    }
+
+    @Override
+    public StockBatch load(
+            Set<ProductId> products,
+            Set<OrderId> orders,
+            Set<SaleId> sales,
+            boolean withAllClaims,
+            Instant now) {
+        List<Stock> stocks = lockStocks(products, sales);
+        List<Hold> expired = holds.endOverdue(stocks, now);
+        List<Hold> claims = new ArrayList<>(holds.of(orders));
+        Set<SaleId> concerned = new HashSet<>(sales);
+        if (withAllClaims) {
+            claims.addAll(holds.unpaid(stocks));
+            stocks.forEach(stock -> concerned.addAll(allotments.openSales(stock.productId())));
+        }
+        var batch = batch(stocks, claims, expired, concerned, now);
+        var mayLack =
+                stocks.stream().filter(stock -> withAllClaims || stock.missing() > 0).toList();
+        if (!mayLack.isEmpty()) {
+            batch.loadUnsent(holds.unsent(mayLack));
+        }
+        return batch;
+    }
+
+    private StockBatch batch(
+            List<Stock> stocks,
+            List<Hold> ofOrders,
+            List<Hold> expired,
+            Set<SaleId> sales,
+            Instant now) {
+        var backordered = stocks.stream().filter(stock -> stock.waiting() > 0).toList();
+        if (!backordered.isEmpty()) {
+            var heads = holds.firstBackorders(backordered);
+            backordered.forEach(stock ->
+                    stock.loadBackorders(heads.getOrDefault(stock.productId(), List.of())));
+        }
+
+        Set<SaleId> concerned = new HashSet<>(sales);
+        Stream.concat(ofOrders.stream(), expired.stream())
+                .flatMap(hold -> Stream.ofNullable(hold.saleId()))
+                .forEach(concerned::add);
+        return new StockBatch(
+                now, stocks, allotments.of(concerned), earmarks.of(stocks), ofOrders, expired);
+    }
+
+    private List<Stock> lockStocks(Set<ProductId> products, Set<SaleId> sales) {
+        return jdbc.sql(
+                        """
+                        select s.product_id, p.title, p.pack_size, p.bottle_ml, p.price,
+                               s.on_hand, s.held, s.waiting, s.missing, s.short_orders, s.shortage_version,
+                               s.open_units, s.for_sale, s.queue_seq, s.version, p.reorder_quantity,
+                               coalesce(p.reorder_point, -1) as reorder_point
+                        from stock s
+                        join product p on p.id = s.product_id
+                        where s.product_id = any(array(
+                            select unnest(:products::uuid[])
+                            union
+                            select product_id
+                            from stock_allotment
+                            where sale_id = any(:sales::uuid[])
+                                  union
+                                  select product_id
+                                  from stock_earmark
+                                  where sale_id = any(:sales::uuid[])))
+                        order by s.product_id
+                        for update of s
+                        """)
+                .param("products", texts(products, ProductId::value))
+                .param("sales", texts(sales, SaleId::value))
+                .query(JdbcStockRepository::stock)
+                .list();
+    }
+
+    @Override
+    public void store(StockBatch batch) {
+        var now = batch.now();
+        holds.store(batch.changedHolds(), now);
+        storeStocks(batch.changedStocks());
+        batch.changedStocks().stream().filter(Stock::isDeficitChanged).forEach(this::storeDeficit);
+        storeMovements(batch.movements(), now);
+        allotments.store(batch.changedAllotments(), now);
+        batch.changedEarmarks().forEach(earmarks::store);
+        batch.endedEarmarks().forEach(earmarks::delete);
+    }
+
+    private void storeStocks(List<Stock> stocks) {
+        if (stocks.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        update stock
+                        set on_hand = changed.on_hand,
+                            held = changed.held,
+                            waiting = changed.waiting,
+                            open_units = changed.open_units,
+                            for_sale = changed.for_sale,
+                            queue_seq = changed.queue_seq,
+                            version = changed.version
+                        from unnest(:products::uuid[], :onHands::integer[], :helds::integer[],
+                                    :waitings::integer[], :openUnits::integer[],
+                                    :forSales::boolean[],
+                                    :places::bigint[], :versions::bigint[])
+                             as changed (product_id, on_hand, held, waiting, open_units, for_sale, queue_seq,
+                                         version)
+                        where stock.product_id = changed.product_id
+                        """)
+                .param("products", texts(stocks, Stock::productId))
+                .param("onHands", ints(stocks, Stock::onHand))
+                .param("helds", ints(stocks, Stock::held))
+                .param("waitings", ints(stocks, Stock::waiting))
+                .param("openUnits", ints(stocks, Stock::openUnits))
+                .param("forSales", texts(stocks, Stock::isForSale))
+                .param("places", longs(stocks, Stock::lastSequence))
+                .param("versions", longs(stocks, Stock::version))
+                .update();
+    }
+
+    private void storeDeficit(Stock stock) {
+        jdbc.sql(
+                        """
+                        update stock
+                        set missing = :missing, short_orders = :orders::uuid[], shortage_version = :version
+                        where product_id = :product
+                        """)
+                .param("missing", stock.missing())
+                .param("orders", texts(stock.deficit().orders(), OrderId::value))
+                .param("version", stock.deficit().version())
+                .param("product", stock.productId().value())
+                .update();
+    }
+
+    private void storeMovements(List<StockMovement> movements, Instant now) {
+        if (movements.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        insert into stock_movement (product_id, kind, quantity, reference, reason, at)
+                        select *, :now
+                        from unnest(:products::uuid[], :kinds::text[], :quantities::integer[],
+                                    :references::text[], :reasons::text[])
+                        """)
+                .param("now", utc(now))
+                .param("products", texts(movements, StockMovement::productId))
+                .param("kinds", texts(movements, StockMovement::kind))
+                .param("quantities", ints(movements, StockMovement::quantity))
+                .param("references", texts(movements, StockMovement::reference))
+                .param("reasons", texts(movements, StockMovement::reason))
+                .update();
+    }
+
+    @Override
+    public boolean isInLedger(ProductId productId, StockMovement.Kind kind, String reference) {
+        return jdbc.sql(
+                        """
+                        select exists (select 1
+                                       from stock_movement
+                                       where product_id = :product
+                                         and kind = :kind
+                                         and reference = :reference)
+                        """)
+                .param("product", productId.value())
+                .param("kind", kind.name())
+                .param("reference", reference)
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
+    public List<ProductId> toSweep(Instant now, int max) {
+        return jdbc.sql(
+                        """
+                        select s.product_id
+                        from stock s
+                        where (s.held > 0
+                               and exists (select 1
+                                           from stock_hold h
+                                           where h.product_id = s.product_id
+                                             and h.state = 'HELD'
+                                             and h.expires_at <= :now))
+                           or (s.missing > 0
+                               and exists (select 1
+                                           from stock_hold h
+                                           where h.order_id = any(s.short_orders) and h.sent))
+                           or (s.waiting > 0
+                               and (s.on_hand - s.held >= (select h.quantity
+                                                           from stock_hold h
+                                                           where h.product_id = s.product_id
+                                                             and h.state = 'WAITING'
+                                                           order by h.queue_seq
+                                                           limit 1)
+                                    or exists (select 1
+                                               from stock_hold h
+                                               where h.product_id = s.product_id
+                                                 and h.state = 'WAITING'
+                                                 and h.wait_until <= :now)))
+                        -- Random, so that backorder queues that cannot be served yet do not block the others.
+                        order by random()
+                        limit :max
+                        """)
+                .param("now", utc(now))
+                .param("max", max)
+                .query((row, _) -> new ProductId(row.getObject("product_id", UUID.class)))
+                .list();
+    }
+
+    @Override
+    public Holds holds(Instant now, Instant soon) {
+        return jdbc.sql(
+                        """
+                        select held, expiring, overdue, waiting, waiting_since
+                        from (select count(*) as held,
+                                     count(*) filter (where expires_at between :now and :soon)
+                                         as expiring,
+                                     count(*) filter (where expires_at < :now) as overdue
+                              from stock_hold
+                              where state = 'HELD') as held,
+                             (select count(*) as waiting, min(created_at) as waiting_since
+                              from stock_hold
+                              where state = 'WAITING') as waiting
+                        """)
+                .param("now", utc(now))
+                .param("soon", utc(soon))
+                .query(Holds.class)
+                .single();
+    }
+
+    @Override
+    public List<Hold> updatePositions(int max) {
+        return jdbc.sql(
+                        """
+                        update stock_hold h
+                        set announced_position = moved.position
+                        from (select order_id as moved_order, product_id as moved_product, position
+                              from (select order_id, product_id, announced_position,
+                                           row_number() over (partition by product_id
+                                                              order by queue_seq) as position
+                                    from stock_hold
+                                    where state = 'WAITING') line
+                              where position <> announced_position
+                              limit :max) moved
+                        where h.order_id = moved_order
+                          and h.product_id = moved_product
+                          and h.state = 'WAITING'
+                        returning %s
+                        """
+                                .formatted(HoldRow.COLUMNS))
+                .param("max", max)
+                .query(HoldRow::read)
+                .list();
+    }
+
+    @Override
+    public long nextVersion(ProductId productId) {
+        return jdbc.sql(
+                        """
+                        update stock
+                        set version = version + 1
+                        where product_id = :product
+                        returning version
+                        """)
+                .param("product", productId.value())
+                .query(Long.class)
+                .single();
+    }
+
+    private static Stock stock(ResultSet row, int number) throws SQLException {
+        var reorderQuantity = row.getObject("reorder_quantity", Integer.class);
+        return new Stock(
+                        new ProductId(row.getObject("product_id", UUID.class)),
+                        TitleColumns.ofJson(row.getString("title")),
+                        row.getLong("price"),
+                        row.getInt("on_hand"),
+                        row.getInt("held"),
+                        row.getInt("waiting"),
+                        row.getInt("open_units"),
+                        row.getBoolean("for_sale"),
+                        row.getLong("queue_seq"),
+                        row.getLong("version"),
+                        reorderQuantity == null
+                                ? null
+                                : new ReorderPolicy(row.getInt("reorder_point"), reorderQuantity))
+                .inPacksOf(row.getInt("pack_size"))
+                .inBottlesOf(row.getInt("bottle_ml"))
+                .lacking(deficit(row));
+    }
+
+    private static Deficit deficit(ResultSet row) throws SQLException {
+        int missing = row.getInt("missing");
+        List<OrderId> orders =
+                missing == 0
+                        ? List.of()
+                        : Stream.of((UUID[]) row.getArray("short_orders").getArray())
+                                .map(OrderId::new)
+                                .toList();
+        return new Deficit(missing, orders, row.getLong("shortage_version"));
+    }
+}

@@ -1,0 +1,205 @@
+package com.winemall.product.stock.web;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.product.TitleColumns;
+import com.winemall.product.stock.StockMovement;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Reads stock, holds and ledger for operators.
+@Repository
+class StockQueryRepository {
+
+    private final JdbcClient jdbc;
+
+    StockQueryRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    Optional<StockView> stock(ProductId id, Instant now) {
+        return jdbc.sql(
+                        """
+                        select s.product_id, s.on_hand, holds.live + sales.allotted as held,
+                               sales.allotted,
+                               case
+                                   when not s.for_sale then 0
+                                   -- Units of expired holds belong to the backorders.
+                                   when s.waiting > 0 then least(s.open_units, s.on_hand - s.held)
+                                   else s.on_hand - holds.live - sales.allotted
+                               end as available,
+                               s.waiting, s.missing, ledger.total as movements_total,
+                               abs(s.on_hand - ledger.total)
+                                   + abs(s.held - holds.live - holds.overdue - sales.rest) as drift
+                        from stock s
+                        cross join lateral (
+                            select coalesce(sum(h.quantity) filter (where h.expires_at > :now), 0)
+                                       as live,
+                                   coalesce(sum(h.quantity) filter (where h.expires_at <= :now), 0)
+                                       as overdue,
+                                   coalesce(sum(h.quantity) filter (where h.expires_at <= :now
+                                                                      and a.state = 'OPEN'), 0)
+                                       as overdue_of_events
+                            from stock_hold h
+                            left join stock_allotment a
+                              on a.sale_id = h.sale_id and a.state = 'OPEN'
+                            where h.product_id = s.product_id and h.state = 'HELD') holds
+                        cross join lateral (
+                            -- The units of a sale's expired hold are the sale's again.
+                            select coalesce(sum(rest), 0) as rest,
+                                   coalesce(sum(rest), 0) + holds.overdue_of_events as allotted
+                            from (select rest
+                                  from stock_allotment
+                                  where product_id = s.product_id and state = 'OPEN'
+                                  union all
+                                  select units
+                                  from stock_earmark
+                                  where product_id = s.product_id) kept) sales
+                        cross join lateral (
+                            select coalesce(sum(quantity), 0) as total
+                            from stock_movement
+                            where product_id = s.product_id) ledger
+                        where s.product_id = :id
+                        """)
+                .param("id", id.value())
+                .param("now", utc(now))
+                .query(RecordMapper.of(StockView.class))
+                .optional();
+    }
+
+    PageOf<MovementView> movements(ProductId id, Paging paging, @Nullable Long after) {
+        long total =
+                jdbc.sql("select count(*) from stock_movement where product_id = :id")
+                        .param("id", id.value())
+                        .query(Long.class)
+                        .single();
+        var movements =
+                jdbc.sql(
+                                """
+                                select id, kind, quantity, reference, reason, recorded_by, at
+                                from stock_movement
+                                where product_id = :id
+                                  and (:after::bigint is null or id < :after::bigint)
+                                order by id desc
+                                offset :offset
+                                limit :size
+                                """)
+                        .param("id", id.value())
+                        .param("after", after)
+                        .param("offset", paging.offset())
+                        .param("size", paging.size())
+                        .query(RecordMapper.of(MovementView.class))
+                        .list();
+        return PageOf.of(movements, paging, total);
+    }
+
+    List<StockShortage> shortages() {
+        return jdbc
+                .sql(
+                        """
+                        select s.product_id, p.title, s.missing
+                        from stock s
+                        join product p on p.id = s.product_id
+                        where s.missing > 0
+                        order by s.product_id
+                        """)
+                .query((row, _) ->
+                        new StockShortage(
+                                new ProductId(row.getObject("product_id", UUID.class)),
+                                TitleColumns.ofJson(row.getString("title")).en(),
+                                row.getInt("missing"),
+                                List.of()))
+                .list()
+                .stream()
+                .map(it ->
+                        new StockShortage(it.productId(), it.name(), it.missing(), paidOrders(it)))
+                .toList();
+    }
+
+    private List<ShortOrder> paidOrders(StockShortage shortage) {
+        return jdbc.sql(
+                        """
+                        select order_id, units as quantity,
+                               least(units, greatest(0, :missing + units - sum(units) over newest)) as missing
+                        from (select order_id, quantity - given_back - written_off as units
+                              from stock_hold
+                              where product_id = :id and state = 'COMMITTED' and not sent) paid
+                        where units > 0
+                        window newest as (order by order_id desc)
+                        order by order_id desc
+                        limit 1000
+                        """)
+                .param("id", shortage.productId().value())
+                .param("missing", shortage.missing())
+                .query(RecordMapper.of(ShortOrder.class))
+                .list();
+    }
+
+    /// A product with too little stock for its paid orders.
+    ///
+    /// @param productId the product ID
+    /// @param name the product name
+    /// @param missing the number of missing units
+    /// @param orders the product's paid orders that are still in the shop, newest first
+    record StockShortage(ProductId productId, String name, int missing, List<ShortOrder> orders) {}
+
+    /// A paid order for a product with a shortage.
+    ///
+    /// @param orderId the order ID
+    /// @param quantity the number of units in the order
+    /// @param missing the number of missing units; the order is on hold unless this is 0
+    record ShortOrder(OrderId orderId, int quantity, int missing) {}
+
+    /// A product's inventory levels.
+    ///
+    /// @param productId the product ID
+    /// @param onHand the number of unsold units, including reserved ones
+    /// @param held the number of units reserved by unexpired holds and sales
+    /// @param allotted the number of units that scheduled and open sales have left to sell
+    /// @param available the number of units that can be ordered now
+    /// @param waiting the number of backorders
+    /// @param missing the number of units missing from paid orders because they were sold at the
+    ///   point of sale
+    /// @param movementsTotal the sum of the stock ledger, which must equal `onHand`
+    /// @param drift the difference in units between the counters and the ledger and holds; any
+    ///   value but 0 indicates a bug
+    record StockView(
+            ProductId productId,
+            int onHand,
+            int held,
+            int allotted,
+            int available,
+            int waiting,
+            int missing,
+            long movementsTotal,
+            long drift) {}
+
+    /// A stock ledger entry.
+    ///
+    /// @param id the movement ID
+    /// @param kind the movement type. `COUNTER` is a POS sale; `SHORT` is stock taken from paid
+    ///   orders for a POS sale, or returned to them if negative
+    /// @param quantity the change in units on hand
+    /// @param reference the reference of the cause, such as an order or receipt
+    /// @param reason the reason for a correction
+    /// @param recordedBy the staff member or API key that recorded the movement
+    /// @param at when the movement was recorded
+    record MovementView(
+            long id,
+            StockMovement.Kind kind,
+            int quantity,
+            String reference,
+            @Nullable String reason,
+            @Nullable String recordedBy,
+            Instant at) {}
+}

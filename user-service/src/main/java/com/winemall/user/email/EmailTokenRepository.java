@@ -1,0 +1,161 @@
+package com.winemall.user.email;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.secret.Sha256;
+import com.winemall.user.secret.RandomToken;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/// Tokens for links in mails. Owning the token proves access to the mailbox.
+@Component
+public class EmailTokenRepository implements RetentionPolicyProvider {
+
+    /// The most tokens for one purpose that a member can have at a time, so that a stranger cannot
+    /// flood a mailbox.
+    private static final int PER_MEMBER_MAX = 5;
+
+    /// An older token does not count, even if it is still valid.
+    private static final Duration COUNTED_FOR = Duration.ofDays(1);
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    public EmailTokenRepository(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    /// Only links that are mailed count. So a member who is refused has several valid links in the
+    /// mailbox, whoever asked for them.
+    ///
+    /// @param mailboxQuota a callback that takes the link from the [MailboxQuota], if that applies
+    /// @return empty if the member or the mailbox has had too many links
+    public Optional<Secret> create(
+            CustomerId customerId,
+            Purpose purpose,
+            String email,
+            AskedBy askedBy,
+            BooleanSupplier mailboxQuota) {
+        if (countLocked(customerId, purpose, askedBy) >= PER_MEMBER_MAX
+                || !mailboxQuota.getAsBoolean()) {
+            return Optional.empty();
+        }
+        var token = RandomToken.next();
+        jdbc.sql(
+                        """
+                        insert into email_token
+                            (token_hash, customer_id, purpose, email, expires_at, by_staff)
+                        values (:hash, :customer, :purpose, :email, :expiresAt, :byStaff)
+                        """)
+                .param("hash", Sha256.of(token.value()))
+                .param("customer", customerId.value())
+                .param("purpose", purpose.name())
+                .param("email", email)
+                .param("expiresAt", utc(clock.instant().plus(purpose.lifetime)))
+                .param("byStaff", askedBy == AskedBy.STAFF)
+                .update();
+        return Optional.of(token);
+    }
+
+    /// Locks the member first, so that concurrent requests see each other's tokens.
+    private int countLocked(CustomerId customerId, Purpose purpose, AskedBy askedBy) {
+        jdbc.sql("select id from member where id = :customer for no key update")
+                .param("customer", customerId.value())
+                .query(_ -> {});
+        var now = clock.instant();
+        return jdbc.sql(
+                        """
+                        select count(*)
+                        from email_token
+                        where customer_id = :customer and purpose = :purpose
+                          and by_staff = :byStaff and expires_at > :now and expires_at > :recent
+                        """)
+                .param("customer", customerId.value())
+                .param("purpose", purpose.name())
+                .param("byStaff", askedBy == AskedBy.STAFF)
+                .param("now", utc(now))
+                .param("recent", utc(now.plus(purpose.lifetime).minus(COUNTED_FOR)))
+                .query(Integer.class)
+                .single();
+    }
+
+    /// Whether staff have sent the member a link that is still valid.
+    boolean hasLinkFromStaff(CustomerId customerId, Purpose purpose) {
+        return jdbc.sql(
+                        """
+                        select exists (select from email_token
+                                       where customer_id = :customer and purpose = :purpose
+                                         and by_staff and expires_at > :now)
+                        """)
+                .param("customer", customerId.value())
+                .param("purpose", purpose.name())
+                .param("now", utc(clock.instant()))
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// @return empty if the token is unknown, expired or already used
+    Optional<EmailToken> find(Secret token, Purpose purpose) {
+        return jdbc.sql(
+                        """
+                        select customer_id, email
+                        from email_token
+                        where token_hash = :hash and purpose = :purpose and expires_at > :now
+                        """)
+                .param("hash", Sha256.of(token.value()))
+                .param("purpose", purpose.name())
+                .param("now", utc(clock.instant()))
+                .query(EmailToken.class)
+                .optional();
+    }
+
+    /// Invalidates all links of a member whose address or password has changed.
+    public void deleteAll(CustomerId customerId) {
+        jdbc.sql("delete from email_token where customer_id = :customer")
+                .param("customer", customerId.value())
+                .update();
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("email_token", "expires_at <= :before", Duration.ZERO));
+    }
+
+    /// Each has a quota of its own, so that a stranger cannot keep staff from helping a customer.
+    public enum AskedBy {
+        VISITOR,
+        STAFF
+    }
+
+    /// What a link does.
+    public enum Purpose {
+        CONFIRM_EMAIL(Duration.ofDays(1)),
+        RESET_PASSWORD(Duration.ofHours(1)),
+        CLAIM_ACCOUNT(Duration.ofDays(7));
+
+        private final Duration lifetime;
+
+        Purpose(Duration lifetime) {
+            this.lifetime = lifetime;
+        }
+
+        Duration lifetime() {
+            return lifetime;
+        }
+    }
+
+    /// @param email the address that the link was sent to
+    record EmailToken(UUID customerId, String email) {}
+}

@@ -1,0 +1,135 @@
+package com.winemall.user.identity;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberRepository;
+import com.winemall.user.secret.ServiceSecret;
+import com.winemall.user.secret.ServiceSecret.Purpose;
+import com.winemall.user.token.AccessTokenIssuer;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Identified people, also those who have left. Of their identity, only a keyed hash is kept.
+@Component
+class IdentifiedPersonRepository implements RetentionPolicyProvider {
+
+    /// How long a person is remembered after deleting the last account. It is longer than any sale
+    /// or campaign.
+    private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
+
+    private static final Logger log = LoggerFactory.getLogger(IdentifiedPersonRepository.class);
+
+    private final MemberEvents events;
+    private final JdbcClient jdbc;
+    private final MemberRepository members;
+    private final ServiceSecret secret;
+    private final Clock clock;
+
+    IdentifiedPersonRepository(
+            MemberEvents events,
+            JdbcClient jdbc,
+            MemberRepository members,
+            ServiceSecret secret,
+            Clock clock) {
+        this.events = events;
+        this.jdbc = jdbc;
+        this.members = members;
+        this.secret = secret;
+        this.clock = clock;
+    }
+
+    /// Records that a member is this person, and an adult.
+    ///
+    /// @return empty if the account has been deleted
+    @Transactional
+    Optional<Member> identify(CustomerId id, String person) {
+        return members.findLockedById(id.value()).map(member -> identifyLocked(member, person));
+    }
+
+    private Member identifyLocked(Member member, String person) {
+        if (!member.isIdentified()) {
+            var hash = secret.hmac(Purpose.IDENTITIES, person);
+            boolean wasMinor = member.isKnownMinor();
+            member.identifyAsAdult(hash, changeAccount(hash));
+            members.saveAndFlush(member);
+            if (wasMinor) {
+                events.publishChange(member);
+            }
+            log.atInfo()
+                    .addKeyValue("customerId", member.id())
+                    .log("member identified as an adult");
+        }
+        return member;
+    }
+
+    /// Makes the account about to be identified the person's current one.
+    ///
+    /// @return the time from which the account can take part in new sales and campaigns, which is
+    ///   after all access tokens of the earlier account have expired; null if the person had no
+    ///   account before
+    private @Nullable Instant changeAccount(byte[] identityHash) {
+        boolean isNew =
+                jdbc.sql("insert into person (identity_hash) values (:hash) on conflict do nothing")
+                                .param("hash", identityHash)
+                                .update()
+                        == 1;
+        if (isNew) {
+            return null;
+        }
+        // This also locks the row, because another account of this person may be identified at the
+        // same time.
+        jdbc.sql("update person set left_at = null where identity_hash = :hash")
+                .param("hash", identityHash)
+                .update();
+        var change = clock.instant().plus(AccessTokenIssuer.LIFETIME);
+        jdbc.sql(
+                        """
+                        update member
+                        set period_until = :change, version = version + 1
+                        where identity_hash = :hash and period_until is null
+                        """)
+                .param("hash", identityHash)
+                .param("change", utc(change))
+                .update();
+        return change;
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.removedBy(IdentifiedPersonRepository::noteThoseWhoLeft, Duration.ZERO),
+                RetentionPolicy.forTable("person", "left_at <= :before", REMEMBERED_FOR));
+    }
+
+    private static int noteThoseWhoLeft(JdbcClient jdbc, Instant now, int max) {
+        return jdbc.sql(
+                        """
+                        update person
+                        set left_at = :now
+                        where identity_hash = any(array(
+                            select identity_hash
+                            from person
+                            where left_at is null
+                              and not exists (select from member where member.identity_hash = person.identity_hash)
+                            limit :max
+                            for update skip locked))
+                        """)
+                .param("now", utc(now))
+                .param("max", max)
+                .update();
+    }
+}

@@ -1,0 +1,454 @@
+package com.winemall.user.session;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.SqlArrays;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.secret.Sha256;
+import com.winemall.starter.web.SecurityLog;
+import com.winemall.user.secret.RandomToken;
+import com.winemall.user.secret.ServiceSecret;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpHeaders;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+
+/// Logins, each kept alive by refresh tokens. A refresh token is used once: using it spends it and
+/// issues its successor. If a spent token is used again, one of the two users stole it; the whole
+/// login, a row of `refresh_family`, is then ended. [RevocationRepository] lists each login that has ended,
+/// so its access tokens end with it. Only a browser's retry is no reuse; see [Use].
+@Component
+public class SessionRepository implements RetentionPolicyProvider {
+
+    private static final Logger log = LoggerFactory.getLogger(SessionRepository.class);
+    private static final Duration REPEATABLE_FOR = Duration.ofSeconds(30);
+    private static final int USER_AGENT_MAX = 256;
+
+    /// How long each refresh token is valid.
+    public static final Duration TOKEN_LIFETIME = Duration.ofDays(30);
+
+    /// When a login at a provider took place. Only its first access token has this claim.
+    public static final String PROVIDER_LOGIN_CLAIM = "provider_login";
+
+    private final JdbcClient jdbc;
+    private final IdGenerator ids;
+    private final RevocationRepository revocations;
+    private final ServiceSecret secret;
+    private final Clock clock;
+
+    SessionRepository(
+            JdbcClient jdbc,
+            IdGenerator ids,
+            RevocationRepository revocations,
+            ServiceSecret secret,
+            Clock clock) {
+        this.jdbc = jdbc;
+        this.ids = ids;
+        this.revocations = revocations;
+        this.secret = secret;
+        this.clock = clock;
+    }
+
+    /// Starts a login.
+    ///
+    /// @param provider the provider ID; null for a login with a password or a passkey
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Session open(CustomerId customerId, @Nullable String provider) {
+        var loginId = ids.next();
+        var now = clock.instant();
+        jdbc.sql(
+                        """
+                        insert into refresh_family (id, customer_id, provider, created_at, user_agent)
+                        values (:id, :customer, :provider, :now, left(:userAgent, :userAgentMax))
+                        """)
+                .param("userAgent", userAgent())
+                .param("userAgentMax", USER_AGENT_MAX)
+                .param("id", loginId)
+                .param("provider", provider)
+                .param("customer", customerId.value())
+                .param("now", utc(now))
+                .update();
+        var token = RandomToken.next();
+        addToken(loginId, token, now);
+        return new Session(loginId, now, now, provider, token);
+    }
+
+    private static @Nullable String userAgent() {
+        return RequestContextHolder.getRequestAttributes()
+                        instanceof ServletRequestAttributes current
+                ? current.getRequest().getHeader(HttpHeaders.USER_AGENT)
+                : null;
+    }
+
+    /// Exchanges refresh tokens for their successors, with the same few statements for any number
+    /// of them. A refusal is returned and not thrown, because the transaction must commit if it has
+    /// ended a login.
+    ///
+    /// @return one result for each use
+    @Transactional(propagation = Propagation.MANDATORY)
+    public List<Renewal> renew(List<Use> uses) {
+        var now = clock.instant();
+        var tokens = find(uses.stream().map(Use::token).toList(), " for update of token");
+        // This needs a statement of its own, because the statement that waited for a row's lock
+        // does not see what the other transaction has inserted.
+        var successors =
+                find(
+                        tokens.entrySet().stream()
+                                .filter(it -> it.getValue().spentAt() != null)
+                                .map(it -> successorOf(it.getKey()))
+                                .toList(),
+                        "");
+        Map<Secret, Exchange> exchanges = new HashMap<>();
+        List<Renewal> renewals = new ArrayList<>();
+        for (var use : uses) {
+            var found = tokens.get(use.token());
+            var successor = successorOf(use.token());
+            if (found == null) {
+                renewals.add(new Renewal.NotValid());
+            } else if (found.spentAt() != null) {
+                boolean isRepeat = found.isRepeatedBy(use, successors.get(successor), now);
+                renewals.add(isRepeat ? found.renewedBy(successor, now) : reused(found));
+            } else if (found.endedBecause() != null || !found.expiresAt().isAfter(now)) {
+                renewals.add(found.refusal());
+            } else {
+                boolean isFirst =
+                        exchanges.putIfAbsent(use.token(), new Exchange(use, successor)) == null;
+                renewals.add(
+                        isFirst || use.repeatable()
+                                ? found.renewedBy(successor, now)
+                                : reused(found));
+            }
+        }
+        exchange(List.copyOf(exchanges.values()), now);
+        return renewals;
+    }
+
+    private Renewal reused(Found found) {
+        if (found.endedBecause() == null && endInBatch(found.loginId(), Reason.REUSED)) {
+            log.atWarn()
+                    .addKeyValue("customerId", found.customerId())
+                    .log("refresh token reused; login ended");
+        }
+        return new Renewal.Reused();
+    }
+
+    /// Ends a login that [may not go on][Session#mayGoOn].
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void expire(CustomerId customerId, Session session) {
+        if (endInBatch(session.id(), Reason.LOGGED_OUT)) {
+            log.atInfo()
+                    .addKeyValue("customerId", customerId)
+                    .addKeyValue("loginId", session.id())
+                    .log("login expired");
+        }
+    }
+
+    /// The few batches that end logins take turns, so that they cannot deadlock. Sorting would not
+    /// do, because a batch ends its stolen logins before it knows which others have expired.
+    private boolean endInBatch(UUID loginId, Reason reason) {
+        jdbc.sql("select pg_advisory_xact_lock(hashtext('ending logins'))").query().singleRow();
+        return end("id = :key", loginId, reason);
+    }
+
+    /// Ends the login of a refresh token, if there is one.
+    @Transactional
+    public void end(Secret token) {
+        var found = find(List.of(token), "").get(token);
+        if (found != null) {
+            logOut(found.customerId(), found.loginId());
+        }
+    }
+
+    /// Returns the ids of those logins that a new password has ended.
+    public Set<UUID> endedByNewPassword(List<Session> logins) {
+        return jdbc.sql(
+                        """
+                        select id
+                        from refresh_family
+                        where id = any(:ids::uuid[]) and ended_because = 'PASSWORD_CHANGED'
+                        """)
+                .param("ids", SqlArrays.texts(logins, Session::id))
+                .query((row, _) -> row.getObject("id", UUID.class))
+                .set();
+    }
+
+    /// Ends all logins of a member whose password changes, and revokes their access tokens.
+    ///
+    /// @param version the version of the member before the new password is stored
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void endAll(CustomerId customerId, long version) {
+        revocations.revoke(customerId, version);
+        end("customer_id = :key", customerId.value(), Reason.PASSWORD_CHANGED);
+    }
+
+    /// Ends the logins of a locked member.
+    ///
+    /// @param kept the id of the login that goes on; null to end all
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void endAllBut(@Nullable String kept, CustomerId customerId) {
+        jdbc.sql(
+                        """
+                        update refresh_family
+                        set ended_at = :now, ended_because = 'LOGGED_OUT'
+                        where ended_at is null
+                          and customer_id = :customer
+                          and id is distinct from :kept::uuid
+                        """)
+                .param("customer", customerId.value())
+                .param("kept", kept)
+                .param("now", utc(clock.instant()))
+                .update();
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void endAllFrom(String provider, CustomerId customerId) {
+        jdbc.sql(
+                        """
+                        update refresh_family
+                        set ended_at = :now, ended_because = 'LOGGED_OUT'
+                        where ended_at is null and customer_id = :customer and provider = :provider
+                        """)
+                .param("customer", customerId.value())
+                .param("provider", provider)
+                .param("now", utc(clock.instant()))
+                .update();
+    }
+
+    /// Ends the logins that began at any provider.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void endAllFromProviders(CustomerId customerId) {
+        end("provider is not null and customer_id = :key", customerId.value(), Reason.LOGGED_OUT);
+    }
+
+    /// Ends one login of a member.
+    ///
+    /// @return whether the member has such a login, which may have ended before
+    @Transactional
+    public boolean end(CustomerId customerId, UUID loginId) {
+        boolean isOwn =
+                jdbc.sql(
+                                "select exists (select from refresh_family where id = ? and customer_id = ?)")
+                        .params(loginId, customerId.value())
+                        .query(Boolean.class)
+                        .single();
+        if (isOwn) {
+            logOut(customerId, loginId);
+        }
+        return isOwn;
+    }
+
+    private void logOut(CustomerId customerId, UUID loginId) {
+        if (end("id = :key", loginId, Reason.LOGGED_OUT)) {
+            SecurityLog.about(customerId).addKeyValue("loginId", loginId).log("login ended");
+        }
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.forTable("refresh_token", "expires_at <= :before", Duration.ZERO),
+                RetentionPolicy.forTable(
+                        "refresh_family",
+"""
+created_at <= :before
+and not exists (select from refresh_token where family_id = refresh_family.id)
+""",
+                        TOKEN_LIFETIME));
+    }
+
+    /// @param logins a condition on the logins that end
+    /// @return whether there were any
+    private boolean end(String logins, Object key, Reason reason) {
+        return jdbc.sql(
+                                """
+                                update refresh_family
+                                set ended_at = :now, ended_because = :reason
+                                where ended_at is null and
+                                """
+                                        + logins)
+                        .param("key", key)
+                        .param("reason", reason.name())
+                        .param("now", utc(clock.instant()))
+                        .update()
+                > 0;
+    }
+
+    /// Returns the known ones among the tokens. The rows are sorted, so that all batches lock them
+    /// in the same order.
+    ///
+    /// @param lock the locking clause appended to the query
+    private Map<Secret, Found> find(List<Secret> tokens, String lock) {
+        Map<Secret, Found> found = new HashMap<>();
+        if (tokens.isEmpty()) {
+            return found;
+        }
+        jdbc.sql(
+                        """
+                        select wanted.place, family.id, family.customer_id, family.ended_because,
+                               family.provider, family.created_at, token.spent_at, token.expires_at,
+                               token.spent_with_key
+                        from unnest(:hashes::bytea[]) with ordinality wanted (token_hash, place)
+                        join refresh_token token on token.token_hash = wanted.token_hash
+                        join refresh_family family on family.id = token.family_id
+                        order by token.token_hash
+                        """
+                                + lock)
+                .param("hashes", SqlArrays.bytes(tokens, SessionRepository::hashOf))
+                .query(row -> {
+                    found.put(tokens.get(row.getInt("place") - 1), Found.in(row));
+                });
+        return found;
+    }
+
+    /// Spends locked tokens, and stores the successor of each.
+    private void exchange(List<Exchange> exchanges, Instant now) {
+        jdbc.sql(
+                        """
+                        with spent as (
+                            update refresh_token token
+                            set spent_at = :now, spent_with_key = used.key_hash
+                            from unnest(:hashes::bytea[], :successors::bytea[], :keys::text[])
+                                 used (token_hash, successor, key_hash)
+                            where token.token_hash = used.token_hash
+                            returning used.successor, token.family_id)
+                        insert into refresh_token (token_hash, family_id, issued_at, expires_at)
+                        select successor, family_id, :now, :expiresAt
+                        from spent
+                        """)
+                .param("hashes", SqlArrays.bytes(exchanges, it -> hashOf(it.use().token())))
+                .param("successors", SqlArrays.bytes(exchanges, it -> hashOf(it.successor())))
+                .param("keys", SqlArrays.texts(exchanges, it -> it.use().keyHash()))
+                .param("now", utc(now))
+                .param("expiresAt", utc(now.plus(TOKEN_LIFETIME)))
+                .update();
+    }
+
+    private static byte[] hashOf(Secret token) {
+        return Sha256.of(token.value());
+    }
+
+    /// The successor is derived from the token, so that a repeated request gets the same one
+    /// although no token is stored in the clear.
+    private Secret successorOf(Secret token) {
+        var bytes = secret.hmac(ServiceSecret.Purpose.REFRESH_TOKENS, token.value());
+        return new Secret(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
+    }
+
+    private void addToken(UUID loginId, Secret token, Instant now) {
+        jdbc.sql(
+                        """
+                        insert into refresh_token (token_hash, family_id, issued_at, expires_at)
+                        values (:hash, :family, :now, :expiresAt)
+                        """)
+                .param("hash", hashOf(token))
+                .param("family", loginId)
+                .param("now", utc(now))
+                .param("expiresAt", utc(now.plus(TOKEN_LIFETIME)))
+                .update();
+    }
+
+    /// A request to renew a login.
+    ///
+    /// @param repeatable whether the login's last spent token still gets its successor for a while,
+    ///   for clients that did not receive the response
+    /// @param waited how long the shop has kept the request waiting, which does not count towards
+    ///   that while
+    /// @param key the browser's idempotency key. A retry with the key that spent the token has no
+    ///   time limit, because a thief who has copied the cookie does not know that key
+    public record Use(Secret token, boolean repeatable, Duration waited, @Nullable Secret key) {
+
+        private @Nullable String keyHash() {
+            return key == null ? null : HexFormat.of().formatHex(hashOf(key));
+        }
+    }
+
+    private record Exchange(Use use, Secret successor) {}
+
+    /// The result of using a refresh token.
+    public sealed interface Renewal {
+
+        record Renewed(CustomerId customerId, Session session) implements Renewal {}
+
+        /// A token of this login has been used twice, so it may be stolen: the login has ended.
+        record Reused() implements Renewal {}
+
+        /// The token is unknown or expired, or its login has ended.
+        record NotValid() implements Renewal {}
+    }
+
+    private enum Reason {
+        REUSED,
+        LOGGED_OUT,
+        PASSWORD_CHANGED
+    }
+
+    private record Found(
+            UUID loginId,
+            CustomerId customerId,
+            @Nullable Reason endedBecause,
+            @Nullable String provider,
+            Instant createdAt,
+            @Nullable Instant spentAt,
+            @Nullable String spentWithKey,
+            Instant expiresAt) {
+
+        static Found in(ResultSet row) throws SQLException {
+            var reason = row.getString("ended_because");
+            var spentAt = row.getObject("spent_at", OffsetDateTime.class);
+            return new Found(
+                    row.getObject("id", UUID.class),
+                    new CustomerId(row.getObject("customer_id", UUID.class)),
+                    reason == null ? null : Reason.valueOf(reason),
+                    row.getString("provider"),
+                    row.getObject("created_at", OffsetDateTime.class).toInstant(),
+                    spentAt == null ? null : spentAt.toInstant(),
+                    row.getString("spent_with_key"),
+                    row.getObject("expires_at", OffsetDateTime.class).toInstant());
+        }
+
+        /// Whether this use only repeats the request that has spent the token.
+        boolean isRepeatedBy(Use use, @Nullable Found successor, Instant now) {
+            boolean hasSameKey = spentWithKey != null && spentWithKey.equals(use.keyHash());
+            return use.repeatable()
+                    && endedBecause == null
+                    && spentAt != null
+                    && (hasSameKey || spentAt.plus(REPEATABLE_FOR).isAfter(now.minus(use.waited())))
+                    && successor != null
+                    && successor.spentAt() == null
+                    && successor.expiresAt().isAfter(now);
+        }
+
+        Renewal refusal() {
+            return endedBecause == Reason.REUSED ? new Renewal.Reused() : new Renewal.NotValid();
+        }
+
+        Renewal renewedBy(Secret successor, Instant now) {
+            return new Renewal.Renewed(
+                    customerId, new Session(loginId, createdAt, now, provider, successor));
+        }
+    }
+}
