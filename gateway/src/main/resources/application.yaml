@@ -87,7 +87,7 @@ resilience4j.circuitbreaker:
     transition-to-state-after-wait-duration: closed
     writable-stack-trace-enabled: false
     # See LoadBalancer.
-    ignore-exceptions: com.winemall.gateway.routing.UncountedFailure
+    ignore-exceptions: com.winemall.gateway.routing.UncountedFailureException
 
 management:
   # The metrics are served by MetricsServer.

@@ -3,7 +3,7 @@ package com.winemall.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.test.BackendsInitializer;
 import com.winemall.test.NeedsBackends;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ class StartIT {
 
     @Test
     void the_service_does_not_start_without_its_secrets(CapturedOutput output) {
-        assertThatThrownBy(StartIT::start).hasRootCauseInstanceOf(InvalidSetting.class);
+        assertThatThrownBy(StartIT::start).hasRootCauseInstanceOf(InvalidSettingException.class);
 
         assertThat(output)
                 .contains("APPLICATION FAILED TO START")

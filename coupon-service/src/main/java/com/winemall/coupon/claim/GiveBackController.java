@@ -10,7 +10,7 @@ import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.RetryLater;
+import com.winemall.starter.web.RetryLaterException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -73,7 +73,7 @@ class GiveBackController {
         var network = ClientNetwork.of(request);
         attempts.waitOf(caller.id(), network)
                 .ifPresent(wait -> {
-                    throw new RetryLater(CommonProblem.TOO_MANY_REQUESTS, wait);
+                    throw new RetryLaterException(CommonProblem.TOO_MANY_REQUESTS, wait);
                 });
         boolean isOwn =
                 NormalizedCode.parse(code)

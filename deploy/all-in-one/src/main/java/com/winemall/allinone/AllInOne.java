@@ -1,6 +1,6 @@
 package com.winemall.allinone;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.KnownSettings;
 import java.io.IOException;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class AllInOne {
     private static void exitOnUnknownVariables() {
         try {
             new KnownSettings().requireKnown(System.getenv().keySet());
-        } catch (InvalidSetting e) {
+        } catch (InvalidSettingException e) {
             System.err.println(e.getMessage() + "\n" + e.action());
             System.exit(1);
         }

@@ -3,7 +3,7 @@ package com.winemall.gateway.access;
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.ProblemWriter;
 import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaExceeded;
+import com.winemall.gateway.server.QuotaExceededException;
 import com.winemall.gateway.server.Quotas;
 import com.winemall.gateway.server.ServerConfiguration;
 import io.netty.channel.ChannelException;
@@ -65,7 +65,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
     }
 
     /// Reads the body and passes it on. If the body is too large or incomplete, it responds with a
-    /// problem document instead. The result fails with [QuotaExceeded] if there is no room for it.
+    /// problem document instead. The result fails with [QuotaExceededException] if there is no room for it.
     ///
     /// @param then the callback, which receives the body and an exchange that can replay it
     public Mono<Void> read(
@@ -114,7 +114,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
     private Mono<Void> refuse(ServerWebExchange exchange, Throwable failure, int limit) {
         return switch (failure) {
             case DataBufferLimitException _ -> tooLarge(exchange, limit);
-            case QuotaExceeded _ -> Mono.error(failure);
+            case QuotaExceededException _ -> Mono.error(failure);
             case ChannelException _, TimeoutException _ ->
                     problems.write(
                             exchange, GatewayProblem.REQUEST_TIMEOUT, "The body did not arrive");

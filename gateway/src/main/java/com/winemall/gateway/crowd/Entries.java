@@ -11,7 +11,7 @@ import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.ProblemWriter;
 import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaExceeded;
+import com.winemall.gateway.server.QuotaExceededException;
 import com.winemall.gateway.server.Quotas;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -152,7 +152,7 @@ class Entries {
     }
 
     private static EntryOutcome refusal(Throwable failure) {
-        if (failure instanceof QuotaExceeded over) {
+        if (failure instanceof QuotaExceededException over) {
             return over.isOwnShare()
                     ? EntryOutcome.tooMany(ProblemWriter.RETRY_AFTER)
                     : EntryOutcome.unavailable();

@@ -73,7 +73,7 @@ public class MicroCache {
     }
 
     /// Returns a response at most one second old, or completes empty unless [#has] is true. Fails
-    /// if the service does not respond, or with [QuotaExceeded] if the bulkhead is full.
+    /// if the service does not respond, or with [QuotaExceededException] if the bulkhead is full.
     public Mono<ServiceCalls.Response> get(String path, @Nullable Jwt reader) {
         return CachedResource.at(path)
                 .filter(resource -> mayRead(resource, AccessLevel.of(reader)))

@@ -7,7 +7,7 @@ import com.winemall.gateway.access.DirectAuthentication;
 import com.winemall.gateway.routing.ServiceCalls;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.NettyExchange;
-import com.winemall.gateway.server.QuotaExceeded;
+import com.winemall.gateway.server.QuotaExceededException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -60,7 +60,7 @@ class MicroCacheRoute implements DirectRoute {
                         query.isEmpty() ? exchange.path() : exchange.path() + "?" + query, reader)
                 .filter(ServiceCalls.Response::isOk)
                 .map(answer -> send(exchange, answer))
-                .onErrorComplete(QuotaExceeded.class)
+                .onErrorComplete(QuotaExceededException.class)
                 .onErrorReturn(Mono.defer(exchange::unavailable))
                 .defaultIfEmpty(exchange.passOn())
                 .flatMap(response -> response);

@@ -5,7 +5,7 @@ import com.winemall.gateway.routing.ServiceCalls;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
-import com.winemall.gateway.server.QuotaExceeded;
+import com.winemall.gateway.server.QuotaExceededException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +128,7 @@ class CatalogueClient {
                                 : Mono.error(
                                         new IllegalStateException("status " + answer.status())))
                 .doOnError(
-                        e -> !(e instanceof QuotaExceeded),
+                        e -> !(e instanceof QuotaExceededException),
                         e ->
                                 log.atWarn()
                                         .addKeyValue("cause", e.toString())

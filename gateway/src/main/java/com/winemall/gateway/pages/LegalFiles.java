@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.Languages;
 import com.winemall.settings.LegalDirectory;
 import java.io.IOException;
@@ -25,7 +25,7 @@ record LegalFiles(NavigableMap<String, LocalizedText> versions) {
 
     /// @param name the text's name, `terms` or `privacy`
     /// @param directory the directory to read; null for the bundled template
-    /// @throws InvalidSetting if there is no version, or a version lacks its English text
+    /// @throws InvalidSettingException if there is no version, or a version lacks its English text
     static LegalFiles read(String name, @Nullable Path directory) {
         Function<String, Resource> files =
                 directory == null
@@ -62,8 +62,8 @@ record LegalFiles(NavigableMap<String, LocalizedText> versions) {
         }
     }
 
-    private static InvalidSetting missing(String file) {
-        return new InvalidSetting(
+    private static InvalidSettingException missing(String file) {
+        return new InvalidSettingException(
                 LegalDirectory.SETTING, "has no " + file, "Add the text, at least in English");
     }
 }

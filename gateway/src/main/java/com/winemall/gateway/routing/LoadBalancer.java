@@ -84,9 +84,9 @@ public class LoadBalancer {
         var breaker = breakers.circuitBreaker(upstream + "@" + address.getAuthority());
         var response =
                 call.apply(address)
-                        .onErrorMap(it -> !counts(it, breaker, client), UncountedFailure::new)
+                        .onErrorMap(it -> !counts(it, breaker, client), UncountedFailureException::new)
                         .transform(CircuitBreakerOperator.of(breaker))
-                        .onErrorMap(UncountedFailure.class, it -> it.failure);
+                        .onErrorMap(UncountedFailureException.class, it -> it.failure);
         return attemptsLeft == 1
                 ? response
                 : response.onErrorResume(

@@ -37,7 +37,7 @@ class ErrorHandler implements ErrorWebExceptionHandler {
             }
             return Mono.error(failure);
         }
-        if (failure instanceof QuotaExceeded refusal) {
+        if (failure instanceof QuotaExceededException refusal) {
             return refusal.isOwnShare()
                     ? problems.tooManyRequests(exchange, ProblemWriter.RETRY_AFTER)
                     : problems.unavailable(exchange);

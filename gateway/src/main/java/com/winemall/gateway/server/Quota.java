@@ -53,7 +53,7 @@ public final class Quota {
 
     /// Acquires an amount until the lease is closed.
     ///
-    /// @throws QuotaExceeded if it would exceed the total, per-address or per-caller limit
+    /// @throws QuotaExceededException if it would exceed the total, per-address or per-caller limit
     public Lease take(Client client, long amount) {
         var address = client.network();
         var caller = Objects.requireNonNullElse(client.customer(), address);
@@ -70,13 +70,13 @@ public final class Quota {
     public @Nullable Lease tryTake(Client client) {
         try {
             return take(client, 1);
-        } catch (QuotaExceeded _) {
+        } catch (QuotaExceededException _) {
             return null;
         }
     }
 
     /// Holds one unit until the work ends or is cancelled. If none is left, the work is not started
-    /// and the result fails with [QuotaExceeded].
+    /// and the result fails with [QuotaExceededException].
     public <T> Mono<T> during(Client client, Supplier<Mono<T>> work) {
         return Mono.using(() -> take(client, 1), _ -> work.get(), Lease::close);
     }
@@ -84,7 +84,7 @@ public final class Quota {
     /// Acquires one unit for the client in the Reactor context. Background work has no client and
     /// is exempt.
     ///
-    /// @throws QuotaExceeded if no unit is left for that client
+    /// @throws QuotaExceededException if no unit is left for that client
     public Lease takeIn(ContextView context) {
         return context.hasKey(Client.class) ? take(context.get(Client.class), 1) : () -> {};
     }
@@ -97,12 +97,12 @@ public final class Quota {
     private synchronized void reserve(String address, String caller, long amount) {
         if (used.get() + amount > total) {
             totalsUsedUp.increment();
-            throw new QuotaExceeded(false);
+            throw new QuotaExceededException(false);
         }
         if (byAddress.getOrDefault(address, 0L) + amount > perAddress
                 || byCaller.getOrDefault(caller, 0L) + amount > perCaller) {
             sharesUsedUp.increment();
-            throw new QuotaExceeded(true);
+            throw new QuotaExceededException(true);
         }
         add(address, caller, amount);
     }

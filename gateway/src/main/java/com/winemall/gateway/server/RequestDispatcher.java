@@ -107,7 +107,7 @@ class RequestDispatcher implements NettyRouteProvider {
                 || failure instanceof AbortedException) {
             return Mono.error(failure);
         }
-        if (failure instanceof QuotaExceeded refusal) {
+        if (failure instanceof QuotaExceededException refusal) {
             return refusal.isOwnShare()
                     ? exchange.tooManyRequests(ProblemWriter.RETRY_AFTER)
                     : exchange.unavailable();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.QuotaExceeded;
+import com.winemall.gateway.server.QuotaExceededException;
 import com.winemall.gateway.server.Quotas;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
@@ -40,7 +40,7 @@ class BufferedBodyTest {
     void a_chunked_body_is_refused_when_it_outgrows_its_share() {
         var reading = from("203.0.113.1").read(pieces("red ", "wine", "s"), 0, TIMEOUT);
 
-        assertThatThrownBy(reading::block).isInstanceOf(QuotaExceeded.class);
+        assertThatThrownBy(reading::block).isInstanceOf(QuotaExceededException.class);
     }
 
     @Test
@@ -49,7 +49,7 @@ class BufferedBodyTest {
 
         var reading = from("203.0.113.2").read(Flux.never(), 5, TIMEOUT);
 
-        assertThatThrownBy(reading::block).isInstanceOf(QuotaExceeded.class);
+        assertThatThrownBy(reading::block).isInstanceOf(QuotaExceededException.class);
     }
 
     @Test

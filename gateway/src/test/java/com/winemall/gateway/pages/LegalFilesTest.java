@@ -3,7 +3,7 @@ package com.winemall.gateway.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,10 +43,10 @@ class LegalFilesTest {
         write("privacy-2027-01-01.ko.txt");
 
         assertThatThrownBy(() -> LegalFiles.read("terms", directory))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.shop.texts has no terms-….en.txt");
         assertThatThrownBy(() -> LegalFiles.read("privacy", directory))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.shop.texts has no privacy-2027-01-01.en.txt");
     }
 

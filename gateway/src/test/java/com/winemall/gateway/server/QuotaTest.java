@@ -76,7 +76,7 @@ class QuotaTest {
     private void assertRefused(Client client, boolean isOwnShare) {
         assertThatThrownBy(() -> quota.take(client, 1))
                 .isInstanceOfSatisfying(
-                        QuotaExceeded.class,
+                        QuotaExceededException.class,
                         it -> assertThat(it.isOwnShare()).isEqualTo(isOwnShare));
     }
 

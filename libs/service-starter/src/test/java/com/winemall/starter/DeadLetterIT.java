@@ -84,10 +84,10 @@ class DeadLetterIT {
         assertThat(found).extracting(it -> it.get("key").asString()).containsOnly(key);
         assertThat(found)
                 .extracting(it -> it.get("error").asString())
-                .anyMatch(it -> it.startsWith("MalformedMessage: not a valid RedeemCoupon: "))
+                .anyMatch(it -> it.startsWith("MalformedMessageException: not a valid RedeemCoupon: "))
                 .contains(
-                        "MalformedMessage: coupon.commands has no message type MakeCoffee",
-                        "MalformedMessage: missing header ce_type");
+                        "MalformedMessageException: coupon.commands has no message type MakeCoffee",
+                        "MalformedMessageException: missing header ce_type");
         var unknown =
                 found.stream()
                         .filter(letter -> letter.path("type").asString().equals("MakeCoffee"))

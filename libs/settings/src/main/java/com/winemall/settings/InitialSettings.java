@@ -27,7 +27,7 @@ public final class InitialSettings {
 
     private InitialSettings() {}
 
-    /// @throws InvalidSetting if a property has a value that cannot be used
+    /// @throws InvalidSettingException if a property has a value that cannot be used
     public static ShopSettings of(Environment environment) {
         return of(Binder.get(environment));
     }
@@ -107,13 +107,13 @@ public final class InitialSettings {
 
     private static void requireFulfilment(PickupOffer pickup, DeliveryOffer delivery) {
         if (!pickup.offered() && !delivery.offered()) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.fulfilment",
                     "needs pickup or delivery",
                     "Offer one of them, so that orders can reach their customers");
         }
         if (pickup.offered() && pickup.stores().isEmpty()) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.fulfilment.stores",
                     "has to name a store",
                     "Add one, or set winemall.fulfilment.pickup to false");
@@ -123,7 +123,7 @@ public final class InitialSettings {
     private static Language language(String code) {
         return Languages.find(code)
                 .orElseThrow(() ->
-                        new InvalidSetting(
+                        new InvalidSettingException(
                                 "winemall.shop.languages",
                                 "has the unknown language " + code,
                                 "Choose among " + Languages.all()));
@@ -172,7 +172,7 @@ public final class InitialSettings {
         }
 
         private static LocalizedText text(String field, Map<String, String> byCode) {
-            InvalidSetting.require(
+            InvalidSettingException.require(
                     "winemall.fulfilment.stores[]." + field + ".en",
                     byCode.get("en"),
                     "Give each text of a store at least in English");
@@ -187,13 +187,13 @@ public final class InitialSettings {
         Methods {
             if (account != null) {
                 var advice = "Give the bank, the number and the holder of the account";
-                InvalidSetting.require("winemall.ways-to-pay.account.bank", account.bank(), advice);
-                InvalidSetting.require(
+                InvalidSettingException.require("winemall.ways-to-pay.account.bank", account.bank(), advice);
+                InvalidSettingException.require(
                         "winemall.ways-to-pay.account.number", account.number(), advice);
-                InvalidSetting.require(
+                InvalidSettingException.require(
                         "winemall.ways-to-pay.account.holder", account.holder(), advice);
             } else if (offered.contains(PaymentMethod.TRANSFER)) {
-                throw new InvalidSetting(
+                throw new InvalidSettingException(
                         "winemall.ways-to-pay.account",
                         "is needed for transfers",
                         "Give its bank, number and holder, or do not offer TRANSFER");

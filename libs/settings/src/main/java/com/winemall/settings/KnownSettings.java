@@ -54,7 +54,7 @@ public final class KnownSettings {
     /// Validates environment variable names. Names that do not begin with `WINEMALL_` are ignored,
     /// and so are those of retired settings.
     ///
-    /// @throws InvalidSetting if a variable is unknown; the message suggests the closest match
+    /// @throws InvalidSettingException if a variable is unknown; the message suggests the closest match
     public void requireKnown(Collection<String> variables) {
         var unknown =
                 variables.stream()
@@ -66,7 +66,7 @@ public final class KnownSettings {
                                 name + " is not a setting. Did you mean " + nearest(name) + "?")
                         .toList();
         if (!unknown.isEmpty()) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     String.join("\n", unknown),
                     "Correct or remove these environment variables. docs/settings.md explains"
                             + " their names");

@@ -23,7 +23,7 @@ public final class LegalDirectory {
     /// @param name the document name: `terms` or `privacy`
     /// @param directory the directory of the legal texts; null for the template that comes with the
     ///   gateway
-    /// @throws InvalidSetting if the directory cannot be read
+    /// @throws InvalidSettingException if the directory cannot be read
     public static List<String> versions(String name, @Nullable Path directory) {
         if (directory == null) {
             return List.of(TEMPLATE);
@@ -38,7 +38,7 @@ public final class LegalDirectory {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new InvalidSetting(SETTING, "cannot be read: " + e, "Name a directory");
+            throw new InvalidSettingException(SETTING, "cannot be read: " + e, "Name a directory");
         }
     }
 }

@@ -25,7 +25,7 @@ final class ProviderChoice implements EnvironmentPostProcessor {
         if (providers.hasSimulator() && !LocalMall.isOn(environment)) {
             var trial = Binder.get(environment).bind(TRIAL, Boolean.class);
             if (trial.isBound() && !trial.get()) {
-                throw new InvalidSetting(
+                throw new InvalidSettingException(
                         TRIAL,
                         "is false, but a shop with a simulator is always a trial",
                         "Remove it, or remove SIMULATOR from %s, %s and %s"

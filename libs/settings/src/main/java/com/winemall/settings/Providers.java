@@ -38,7 +38,7 @@ public record Providers(Payments payments, Identification identification, Mail m
     /// A provider that is named in its setting is used. Otherwise the one whose account is given is
     /// used. Without an account, the local mall gets the simulator and any other shop gets `NONE`.
     ///
-    /// @throws InvalidSetting if the accounts of two payment providers are given, and neither is
+    /// @throws InvalidSettingException if the accounts of two payment providers are given, and neither is
     ///   named
     public static Providers of(Environment environment) {
         return new Providers(
@@ -58,7 +58,7 @@ public record Providers(Payments payments, Identification identification, Mail m
         boolean hasPortOne = isSet(environment, "winemall.payments.portone.store-id");
         boolean hasStripe = isSet(environment, "winemall.payments.stripe.publishable-key");
         if (hasPortOne && hasStripe) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     PAYMENTS,
                     "is not set, and both PortOne and Stripe have settings",
                     "Set it to PORTONE or STRIPE");

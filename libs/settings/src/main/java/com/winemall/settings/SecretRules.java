@@ -15,18 +15,18 @@ public final class SecretRules {
 
     /// @param localValue the local mall's value, which is published in this repository
     /// @return the secret's bytes
-    /// @throws InvalidSetting if it is missing, too short, or the local mall's in another shop
+    /// @throws InvalidSettingException if it is missing, too short, or the local mall's in another shop
     public static byte[] require(
             String property, @Nullable String given, String localValue, Environment environment) {
         if (given == null || given.isBlank()) {
-            throw new InvalidSetting(property, "is not set", ACTION);
+            throw new InvalidSettingException(property, "is not set", ACTION);
         }
         if (given.length() < LENGTH_MIN) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     property, "has fewer than " + LENGTH_MIN + " characters", ACTION);
         }
         if (given.equals(localValue) && !LocalMall.isOn(environment)) {
-            throw new InvalidSetting(property, "is the published secret of the local mall", ACTION);
+            throw new InvalidSettingException(property, "is the published secret of the local mall", ACTION);
         }
         return given.getBytes(StandardCharsets.UTF_8);
     }

@@ -19,7 +19,7 @@ public final class ServiceKeys {
     private final String sent;
     private final List<byte[]> accepted;
 
-    /// @throws InvalidSetting if there is no key, or if one is unusable
+    /// @throws InvalidSettingException if there is no key, or if one is unusable
     public ServiceKeys(Environment environment) {
         var given = environment.getProperty(PROPERTY, LocalMall.isOn(environment) ? LOCAL_KEY : "");
         var keys = Stream.of(given.split(",", -1)).map(String::strip).toList();
@@ -29,7 +29,7 @@ public final class ServiceKeys {
 
     private static byte[] checked(String key, Environment environment) {
         if (!key.matches("\\p{Graph}*")) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     PROPERTY,
                     "has a space or a character outside ASCII",
                     "Separate keys with commas, and make each with: openssl rand -hex 32");

@@ -86,12 +86,12 @@ public record SettingDefinition(String name, Class<?> type, boolean isNullable, 
     /// Returns the value of the property if it is set, and otherwise the declared one. A property
     /// may lie outside the other bounds, as the short payment windows of a demo do.
     ///
-    /// @throws InvalidSetting if the property is a number below its `min`
+    /// @throws InvalidSettingException if the property is a number below its `min`
     @Nullable Object initialValue(Binder properties) {
         var property = declared.property();
         Object value = property.isEmpty() ? null : properties.bind(property, type).orElse(null);
         if (value instanceof Number number && isBelowMin(number)) {
-            throw new InvalidSetting(property, "is too small", "Set at least " + min());
+            throw new InvalidSettingException(property, "is too small", "Set at least " + min());
         }
         return value != null || declared.initial().isEmpty()
                 ? value

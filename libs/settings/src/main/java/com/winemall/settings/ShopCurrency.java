@@ -18,7 +18,7 @@ public record ShopCurrency(Currency currency) {
 
     public ShopCurrency {
         if (currency.getDefaultFractionDigits() < 0) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.shop.currency",
                     "has no minor unit",
                     "Set a currency that customers pay with, such as EUR");

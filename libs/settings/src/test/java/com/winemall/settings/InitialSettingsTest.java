@@ -40,10 +40,10 @@ class InitialSettingsTest {
     void pick_up_or_delivery_is_required() {
         assertThatThrownBy(
                         () -> InitialSettings.of(Map.of("winemall.fulfilment.delivery", "false")))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("needs pickup or delivery");
         assertThatThrownBy(() -> InitialSettings.of(Map.of("winemall.fulfilment.pickup", "true")))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("winemall.fulfilment.stores");
     }
 
@@ -77,7 +77,7 @@ class InitialSettingsTest {
     @Test
     void a_property_below_the_least_number_stops_the_start() {
         assertThatThrownBy(() -> InitialSettings.of(Map.of("winemall.reservations.units-max", "0")))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.reservations.units-max is too small");
     }
 
@@ -140,6 +140,6 @@ class InitialSettingsTest {
     @Test
     void a_language_without_message_files_stops_the_start() {
         assertThatThrownBy(() -> InitialSettings.of(Map.of("winemall.shop.languages", "la")))
-                .isInstanceOf(InvalidSetting.class);
+                .isInstanceOf(InvalidSettingException.class);
     }
 }

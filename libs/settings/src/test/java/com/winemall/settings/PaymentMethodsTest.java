@@ -74,7 +74,7 @@ class PaymentMethodsTest {
         var properties =
                 new HashMap<>(Map.of("winemall.ways-to-pay.offered", "AT_PICKUP,TRANSFER"));
         assertThatThrownBy(() -> InitialSettings.of(properties))
-                .hasRootCauseInstanceOf(InvalidSetting.class);
+                .hasRootCauseInstanceOf(InvalidSettingException.class);
 
         List.of("bank", "number", "holder")
                 .forEach(it -> properties.put("winemall.ways-to-pay.account." + it, it));

@@ -51,7 +51,7 @@ class ProviderChoiceTest {
                         chosen(
                                 "payments.portone.store-id=store-1",
                                 "payments.stripe.publishable-key=pk_live_1"))
-                .isInstanceOf(InvalidSetting.class);
+                .isInstanceOf(InvalidSettingException.class);
 
         assertThat(chosen("payments.provider.kind=PORTONE")).isEqualTo("PORTONE NONE NONE");
     }

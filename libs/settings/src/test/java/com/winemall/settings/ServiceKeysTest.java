@@ -34,7 +34,7 @@ class ServiceKeysTest {
                 .hasMessageStartingWith("winemall.service-keys is not set");
         for (var given : List.of("", "short", OLD + ",", OLD + " " + NEW, OLD + "," + published)) {
             assertThatThrownBy(() -> keys(given))
-                    .isInstanceOf(InvalidSetting.class)
+                    .isInstanceOf(InvalidSettingException.class)
                     .hasMessageNotContaining(OLD);
         }
     }

@@ -31,7 +31,7 @@ class UnknownVariablesTest {
                 });
 
         assertThatThrownBy(application::run)
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage(
                         """
                         WINEMALL_MAIL_FORM is not a setting. Did you mean WINEMALL_MAIL_FROM?

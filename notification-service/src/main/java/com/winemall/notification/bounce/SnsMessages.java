@@ -6,7 +6,7 @@ import static com.winemall.notification.NotificationProblem.UNKNOWN_TOPIC;
 import static com.winemall.starter.web.CommonProblem.INVALID_REQUEST;
 import static com.winemall.starter.web.CommonProblem.SERVICE_UNAVAILABLE;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.LocalMall;
 import com.winemall.starter.web.ProblemException;
 import java.io.IOException;
@@ -62,11 +62,11 @@ class SnsMessages {
     private final SdkHttpClient http;
     private final Clock clock;
 
-    /// @throws InvalidSetting if a simulator is configured outside the local mall: it could sign
+    /// @throws InvalidSettingException if a simulator is configured outside the local mall: it could sign
     ///   any message
     SnsMessages(FeedbackSettings settings, Environment environment, Clock clock) {
         if (settings.endpoint() != null && !LocalMall.isOn(environment)) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.mail.feedback.endpoint",
                     "is for the local mall only",
                     "Remove it: certificates come from Amazon");
@@ -82,7 +82,7 @@ class SnsMessages {
         for (var topic : settings.topics()) {
             var arn = TOPIC.matcher(topic);
             if (!arn.matches()) {
-                throw new InvalidSetting(
+                throw new InvalidSettingException(
                         "winemall.mail.feedback.topics",
                         "has " + topic + ", which is not the ARN of an SNS topic",
                         "Set the ARNs that SNS shows");

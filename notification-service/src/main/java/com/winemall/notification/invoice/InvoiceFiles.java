@@ -36,7 +36,7 @@ class InvoiceFiles implements StoredFiles {
     }
 
     @Override
-    public List<Attachment> of(ClaimedMail mail) throws Unavailable {
+    public List<Attachment> of(ClaimedMail mail) throws UnavailableException {
         if (mail.kind() != MailKind.INVOICE_ISSUED) {
             return List.of();
         }
@@ -50,7 +50,7 @@ class InvoiceFiles implements StoredFiles {
     }
 
     /// Even a 404 is not final, because an instance of version 1.0.0 may have answered.
-    private byte[] fetch(UUID id) throws Unavailable {
+    private byte[] fetch(UUID id) throws UnavailableException {
         awaitPermit();
         try {
             return clients.withServiceKey(InvoiceLookupApi.class, ShopService.ORDERS).pdf(id);
@@ -65,7 +65,7 @@ class InvoiceFiles implements StoredFiles {
         }
     }
 
-    private void awaitPermit() throws Unavailable {
+    private void awaitPermit() throws UnavailableException {
         try {
             if (!calls.tryAcquire(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
                 throw unavailable("order-service is slow");
@@ -76,7 +76,7 @@ class InvoiceFiles implements StoredFiles {
         }
     }
 
-    private static Unavailable unavailable(String cause) {
-        return new Unavailable("the PDF could not be fetched: " + cause);
+    private static UnavailableException unavailable(String cause) {
+        return new UnavailableException("the PDF could not be fetched: " + cause);
     }
 }

@@ -1,7 +1,7 @@
 package com.winemall.notification.mail;
 
 import com.winemall.contracts.Language;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.secret.Secret;
 import jakarta.validation.constraints.DecimalMax;
@@ -51,9 +51,9 @@ public record MailSettings(
         return staffLanguage == null ? shop.language() : staffLanguage;
     }
 
-    /// @throws InvalidSetting if the sender is not set
+    /// @throws InvalidSettingException if the sender is not set
     public String requireFrom() {
-        return InvalidSetting.require(
+        return InvalidSettingException.require(
                 "winemall.mail.from", from, "Set it to an address that your mail provider accepts");
     }
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.io.UncheckedIOException;
@@ -17,12 +17,12 @@ public final class FromAddress {
     private final String address;
     private final CurrentSettings shop;
 
-    /// @throws InvalidSetting if the address is missing or malformed
+    /// @throws InvalidSettingException if the address is missing or malformed
     public FromAddress(MailSettings settings, CurrentSettings shop) {
         try {
             this.address = new InternetAddress(settings.requireFrom(), true).getAddress();
         } catch (AddressException _) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.mail.from",
                     "is not an e-mail address",
                     "Write it like shop@example.com");

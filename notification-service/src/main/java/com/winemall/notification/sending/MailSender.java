@@ -126,7 +126,7 @@ class MailSender extends LeasedJob<ClaimedMail> {
         }
         try {
             send(mail, email.with(files.of(mail)));
-        } catch (StoredFiles.Unavailable e) {
+        } catch (StoredFiles.UnavailableException e) {
             finish(mail, email, new SendResult.Postponed(String.valueOf(e.getMessage())));
         }
     }

@@ -8,12 +8,12 @@ import java.util.List;
 public interface StoredFiles {
 
     /// Returns none for most mails, and then makes no call.
-    List<Attachment> of(ClaimedMail mail) throws Unavailable;
+    List<Attachment> of(ClaimedMail mail) throws UnavailableException;
 
     /// A file cannot be fetched now, so its mail has to wait. Staff read the message.
-    final class Unavailable extends Exception {
+    final class UnavailableException extends Exception {
 
-        public Unavailable(String reason) {
+        public UnavailableException(String reason) {
             super(reason);
         }
     }

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.sending.Recipient;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.secret.SecretSetting;
 import java.net.URI;
@@ -43,7 +43,7 @@ public class UnsubscribeLinks {
     private final URI shop;
     private final SecretKeySpec key;
 
-    /// @throws InvalidSetting if the secret is missing, short, or the local mall's
+    /// @throws InvalidSettingException if the secret is missing, short, or the local mall's
     UnsubscribeLinks(MailSettings settings, ShopUrl url, Environment environment) {
         this.shop = url.base();
         this.key =

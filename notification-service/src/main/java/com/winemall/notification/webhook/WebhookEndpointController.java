@@ -14,7 +14,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.starter.web.StepUpRequired;
+import com.winemall.starter.web.StepUpRequiredException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -116,7 +116,7 @@ class WebhookEndpointController {
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     WebhookSecret add(Caller caller, @Valid @RequestBody WebhookForm body) {
-        StepUpRequired.check(clock.instant());
+        StepUpRequiredException.check(clock.instant());
         requireAllowed(body.url());
         var id = ids.next();
         var secret = WebhookSignatures.newSecret();
@@ -146,7 +146,7 @@ class WebhookEndpointController {
     @PutMapping("/{id}")
     WebhookEndpoint change(
             @PathVariable UUID id, Caller caller, @Valid @RequestBody WebhookForm body) {
-        StepUpRequired.check(clock.instant());
+        StepUpRequiredException.check(clock.instant());
         if (!find(id).url().equals(body.url())) {
             requireAllowed(body.url());
         }
@@ -188,7 +188,7 @@ class WebhookEndpointController {
     @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND"})
     @PostMapping("/{id}/secret")
     WebhookSecret replaceSecret(@PathVariable UUID id, Caller caller) {
-        StepUpRequired.check(clock.instant());
+        StepUpRequiredException.check(clock.instant());
         boolean endsEarlierSecret = find(id).previousSecretUntil() != null;
         var secret = WebhookSignatures.newSecret();
         transaction.executeWithoutResult(_ -> {

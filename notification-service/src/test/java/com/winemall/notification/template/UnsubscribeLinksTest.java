@@ -8,7 +8,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.TestSettings;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import java.io.IOException;
 import java.util.Base64;
@@ -108,7 +108,7 @@ class UnsubscribeLinksTest {
 
         assertThatThrownBy(() ->
                         new UnsubscribeLinks(settings, TestSettings.SHOP, new MockEnvironment()))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageStartingWith("winemall.mail.unsubscribe.secret");
     }
 
@@ -123,7 +123,7 @@ class UnsubscribeLinksTest {
                 .doesNotThrowAnyException();
         assertThatThrownBy(() ->
                         new UnsubscribeLinks(settings, TestSettings.SHOP, new MockEnvironment()))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("local mall")
                 .hasMessageNotContaining(secret);
         assertThat(settings.toString()).doesNotContain(secret);

@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.audit;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.clients.ServiceClients;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AuditorApi;
@@ -30,7 +30,7 @@ class AuditToken {
     private final Settings settings;
     private final ServiceClients clients;
 
-    /// @throws InvalidSetting if audits are scheduled and the secret is missing or too weak
+    /// @throws InvalidSettingException if audits are scheduled and the secret is missing or too weak
     AuditToken(
             Clock clock,
             Settings settings,

@@ -2,7 +2,7 @@ package com.winemall.orchestrator.repair;
 
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.starter.messaging.MalformedMessage;
+import com.winemall.starter.messaging.MalformedMessageException;
 import com.winemall.starter.messaging.MessageCodec;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +100,7 @@ class HandledPlacements {
             return codec.decode(Topics.ORDER_EVENTS, raw).message() instanceof OrderPlaced placed
                     ? Stream.of(placed)
                     : Stream.empty();
-        } catch (MalformedMessage _) {
+        } catch (MalformedMessageException _) {
             // The saga consumer has dead-lettered it.
             return Stream.empty();
         }

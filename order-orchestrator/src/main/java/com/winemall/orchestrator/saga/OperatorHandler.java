@@ -29,12 +29,12 @@ public class OperatorHandler {
     }
 
     /// @return whether the request was possible in the saga's state
-    /// @throws SagaNotFound if there is no such saga
+    /// @throws SagaNotFoundException if there is no such saga
     public boolean handle(OperatorRequest request) {
         var decision =
                 handler.handle(List.of(request))
                         .getFirst()
-                        .orElseThrow(() -> new SagaNotFound(request.orderId()));
+                        .orElseThrow(() -> new SagaNotFoundException(request.orderId()));
         outbox.add(decision.messages().stream().map(SagaOutgoing::of).toList());
         return decision.changed();
     }

@@ -14,7 +14,7 @@ import com.winemall.audit.order.AuditTimingApi.AuditTiming;
 import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -280,7 +280,7 @@ class AuditScheduleIT {
         for (var secret :
                 new @Nullable String[] {null, "short", "this-auditor-is-for-the-local-mall-only"}) {
             assertThatThrownBy(() -> token(INTERVAL, secret))
-                    .isInstanceOf(InvalidSetting.class)
+                    .isInstanceOf(InvalidSettingException.class)
                     .hasMessageStartingWith("winemall.auditor.secret ");
         }
         assertThat(token(Duration.ZERO, null)).isNotNull();

@@ -7,7 +7,7 @@ import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.RetryLater;
+import com.winemall.starter.web.RetryLaterException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -126,7 +126,7 @@ final class FulfilmentAnswers {
                             OrderProblem.WRONG_CODE,
                             "Compare it with the code on the customer's order page or in the mail");
             case Outcome.TooManyWrongCodes(var remaining) ->
-                    throw new RetryLater(CommonProblem.TOO_MANY_REQUESTS, remaining);
+                    throw new RetryLaterException(CommonProblem.TOO_MANY_REQUESTS, remaining);
         };
     }
 }

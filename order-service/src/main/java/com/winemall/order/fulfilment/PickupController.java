@@ -18,7 +18,7 @@ import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.RetryLater;
+import com.winemall.starter.web.RetryLaterException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -75,7 +75,7 @@ class PickupController {
         return finding
                 .handle(digitsOf(code), caller.id())
                 .orElseThrow(() ->
-                        new RetryLater(
+                        new RetryLaterException(
                                 CommonProblem.TOO_MANY_REQUESTS, FindReadyOrdersHandler.PERIOD))
                 .stream()
                 .map(OrderView::forStaff)

@@ -46,7 +46,7 @@ public class CheckoutCommits implements CommitOwner {
     ///   fails. It should return rejections instead of throwing, because an exception splits the
     ///   batch
     /// @return empty if there is no such order, or it belongs to another customer
-    /// @throws GroupCommit.Overloaded if too many are waiting; nothing was changed
+    /// @throws GroupCommit.OverloadedException if too many are waiting; nothing was changed
     @SuppressWarnings("unchecked") // each step gets the result of its own rule
     public <R> Optional<R> change(OrderId id, CustomerId customer, Function<LockedOrder, R> rule) {
         return (Optional<R>) commits.commit(new Step(id, customer, rule));

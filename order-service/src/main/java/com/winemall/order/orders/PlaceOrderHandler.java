@@ -69,7 +69,7 @@ public class PlaceOrderHandler implements CommitOwner {
     /// Places an order, blocking until its batch commits. A retry with the same idempotency key
     /// gets the stored response, or is reported as in progress.
     ///
-    /// @throws GroupCommit.Overloaded if too many orders are waiting to be placed
+    /// @throws GroupCommit.OverloadedException if too many orders are waiting to be placed
     public Outcome handle(PlaceOrder command) {
         var answer = command.answer();
         var holiday = holidays.inForce().orElse(null);

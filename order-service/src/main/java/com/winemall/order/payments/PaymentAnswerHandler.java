@@ -31,7 +31,7 @@ class PaymentAnswerHandler {
 
     /// @param asked the payment as it was when the provider was called
     /// @return the order after the commit; empty if the answer came too late to apply
-    /// @throws GroupCommit.Overloaded if too many are waiting; the payment is due again when its
+    /// @throws GroupCommit.OverloadedException if too many are waiting; the payment is due again when its
     ///   lease ends
     Optional<Order> handle(Payment asked, Answer answer) {
         return checkouts.applyAnswer(asked.orderId(), it -> apply(it, asked, answer));

@@ -16,7 +16,7 @@ import com.winemall.starter.messaging.outbox.Outbox;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.StepUpRequired;
+import com.winemall.starter.web.StepUpRequiredException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -123,7 +123,7 @@ class SaveSettingsHandler {
         var account = after.paymentMethods().account();
         if (account != null && !account.equals(before.paymentMethods().account())) {
             var now = clock.instant();
-            StepUpRequired.check(now);
+            StepUpRequiredException.check(now);
             message =
                     message.with(
                             new NewBankAccount(

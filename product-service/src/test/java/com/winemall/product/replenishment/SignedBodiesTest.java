@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.product.replenishment.SignedBodies.DeliverySettings;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.TestClock;
 import java.time.Instant;
@@ -23,7 +23,7 @@ class SignedBodiesTest {
 
         assertThatCode(() -> start(local)).doesNotThrowAnyException();
         assertThatThrownBy(() -> start(new MockEnvironment()))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("local mall");
     }
 

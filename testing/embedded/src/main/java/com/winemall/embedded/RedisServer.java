@@ -36,7 +36,7 @@ public final class RedisServer implements AutoCloseable {
     ///
     /// @param binaries directory for the unpacked server
     /// @param data directory of the append-only file
-    /// @throws RedisNotInstalled if none of these programs can run
+    /// @throws RedisNotInstalledException if none of these programs can run
     /// @throws UncheckedIOException if it is not ready in time
     public static RedisServer start(Path binaries, Path data, int port, Path log) {
         try {
@@ -95,7 +95,7 @@ public final class RedisServer implements AutoCloseable {
         return Stream.concat(Stream.of(bundled(binaries)), installed)
                 .filter(RedisServer::canRun)
                 .findFirst()
-                .orElseThrow(RedisNotInstalled::new);
+                .orElseThrow(RedisNotInstalledException::new);
     }
 
     private static Path bundled(Path binaries) throws IOException {

@@ -44,7 +44,7 @@ class RedisServerTest {
         program(binaries, "redis-server", LACKS_A_LIBRARY);
 
         assertThatThrownBy(() -> RedisServer.program(binaries, path()))
-                .isInstanceOf(RedisNotInstalled.class)
+                .isInstanceOf(RedisNotInstalledException.class)
                 .hasMessageContaining("brew install valkey");
     }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.command.Scaling;
 import com.winemall.local.command.Starting;
 import com.winemall.local.command.Stopping;
@@ -147,7 +147,7 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
         return await().atMost(timeout)
                 .pollInterval(BETWEEN_LOOKS)
                 .ignoreExceptionsMatching(
-                        e -> e instanceof UnexpectedAnswer || e instanceof UncheckedIOException);
+                        e -> e instanceof UnexpectedResponseException || e instanceof UncheckedIOException);
     }
 
     private static final class Running implements AutoCloseable {

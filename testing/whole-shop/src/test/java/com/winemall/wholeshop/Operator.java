@@ -4,7 +4,7 @@ import static com.winemall.wholeshop.OpenMall.OUT;
 import static com.winemall.wholeshop.OpenMall.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.client.UnexpectedResponseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -141,7 +141,7 @@ final class Operator {
         for (var finding : findings()) {
             try {
                 repair(finding, mayEndOrders);
-            } catch (UnexpectedAnswer e) {
+            } catch (UnexpectedResponseException e) {
                 // A preview can be outdated by the repair before it. The next round tries again.
                 OUT.printf("%s%n  not repaired: %s%n", describe(finding), e.getMessage());
             }

@@ -2,7 +2,7 @@ package com.winemall.wholeshop;
 
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.client.UnexpectedResponseException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -164,7 +164,7 @@ final class SteadyOrders implements AutoCloseable {
             return mall.post(path, customer.accessToken(), content, headers)
                     .expect(statuses)
                     .body();
-        } catch (UncheckedIOException | UnexpectedAnswer e) {
+        } catch (UncheckedIOException | UnexpectedResponseException e) {
             failed.add(new Failed(began, e.toString()));
             return MissingNode.getInstance();
         }

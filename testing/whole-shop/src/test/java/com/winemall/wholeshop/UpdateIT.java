@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.microsoft.playwright.Page;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.command.Failure;
+import com.winemall.local.command.CommandFailedException;
 import com.winemall.pages.Chromium;
 import com.winemall.wholeshop.GeneratedClient.UnknownFields;
 import com.winemall.wholeshop.UnfinishedWork.Rest;
@@ -162,7 +162,7 @@ class UpdateIT {
         var id = shop.post("/api/keys", key).expect(201).body().get("id").asString();
 
         assertThatThrownBy(() -> mall.start(mall.previous("user-service")))
-                .isInstanceOf(Failure.class);
+                .isInstanceOf(CommandFailedException.class);
 
         eventually()
                 .untilAsserted(() ->

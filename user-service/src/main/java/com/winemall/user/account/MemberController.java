@@ -16,11 +16,11 @@ import com.winemall.tokens.Role;
 import com.winemall.user.account.UpdateProfileHandler.UpdateProfile;
 import com.winemall.user.consent.AdvertisingConsents;
 import com.winemall.user.email.ConfirmEmailHandler;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.DeleteAccountHandler;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberRepository;
@@ -151,7 +151,7 @@ class MemberController {
                 body.fingerprint(passwords),
                 () -> {
                     if (hash == null) {
-                        throw new EmailTaken(holder.orElseThrow());
+                        throw new EmailTakenException(holder.orElseThrow());
                     }
                     solved.ifPresent(proofs::spend);
                     var wanted =
@@ -188,7 +188,7 @@ class MemberController {
     Profile own(Caller caller) {
         return members.findOneById(caller.id().value())
                 .map(Member::profile)
-                .orElseThrow(AccountDeleted::new);
+                .orElseThrow(AccountDeletedException::new);
     }
 
     @Operation(
@@ -201,7 +201,7 @@ class MemberController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/logins")
     List<LoginHistoryRepository.Login> logins(Caller caller, @AuthenticationPrincipal Jwt token) {
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return loginHistory.of(
                 member.id(), member.role(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
     }

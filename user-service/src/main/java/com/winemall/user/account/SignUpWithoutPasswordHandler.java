@@ -7,7 +7,7 @@ import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.ConfirmEmailHandler;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
@@ -48,7 +48,7 @@ public class SignUpWithoutPasswordHandler {
     ///
     /// @param confirmed false if the address must be confirmed by email
     /// @param advertising true if the person consents; false leaves an imported consent as it is
-    /// @throws EmailTaken if another member has the address, or has confirmed the same mailbox
+    /// @throws EmailTakenException if another member has the address, or has confirmed the same mailbox
     public Member handle(
             EmailAddress email,
             boolean confirmed,
@@ -61,7 +61,7 @@ public class SignUpWithoutPasswordHandler {
         } else if (member.isUnclaimed() && confirmed) {
             claimAccount.claim(member, name, language);
         } else {
-            throw new EmailTaken(member);
+            throw new EmailTakenException(member);
         }
         if (advertising) {
             consents.decide(member, true, AdvertisingChoice.Source.SIGN_UP);

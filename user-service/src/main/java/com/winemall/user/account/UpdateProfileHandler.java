@@ -5,7 +5,7 @@ import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Patch;
 import com.winemall.user.email.PasswordChanges;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.MemberRepository;
@@ -53,7 +53,7 @@ class UpdateProfileHandler {
 
     Member handle(CustomerId id, UpdateProfile update) {
         return transaction.execute(_ ->
-                apply(update, members.findLockedById(id.value()).orElseThrow(AccountDeleted::new)));
+                apply(update, members.findLockedById(id.value()).orElseThrow(AccountDeletedException::new)));
     }
 
     Member handle(VerifiedPassword verified, UpdateProfile update, Secret newPassword) {

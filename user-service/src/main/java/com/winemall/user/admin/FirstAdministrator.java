@@ -1,17 +1,17 @@
 package com.winemall.user.admin;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.Languages;
 import com.winemall.settings.LocalMall;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.password.PasswordLength;
-import com.winemall.user.password.PasswordTooCommon;
+import com.winemall.user.password.PasswordTooCommonException;
 import com.winemall.user.password.Passwords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +38,7 @@ class FirstAdministrator implements ApplicationRunner {
     private final RegisterMembersHandler registerMembers;
     private final Passwords passwords;
 
-    /// @throws InvalidSetting if the address or the password is invalid, or the local mall's
+    /// @throws InvalidSettingException if the address or the password is invalid, or the local mall's
     FirstAdministrator(
             AdminSettings settings,
             Environment environment,
@@ -57,16 +57,16 @@ class FirstAdministrator implements ApplicationRunner {
         if (password != null
                 && password.value().equals(LOCAL_PASSWORD)
                 && !LocalMall.isOn(environment)) {
-            throw new InvalidSetting(PASSWORD_PROPERTY, "is the local mall's", ACTION);
+            throw new InvalidSettingException(PASSWORD_PROPERTY, "is the local mall's", ACTION);
         }
         if (email == null || email.isEmpty()) {
             return null;
         }
         if (!EmailAddress.isValid(email)) {
-            throw new InvalidSetting(EMAIL_PROPERTY, "is not an e-mail address", "Correct it");
+            throw new InvalidSettingException(EMAIL_PROPERTY, "is not an e-mail address", "Correct it");
         }
         if (password == null || !PasswordLength.Validator.isValidNew(password)) {
-            throw new InvalidSetting(PASSWORD_PROPERTY, "is missing or has a wrong length", ACTION);
+            throw new InvalidSettingException(PASSWORD_PROPERTY, "is missing or has a wrong length", ACTION);
         }
         return new Account(new EmailAddress(email), password);
     }
@@ -105,9 +105,9 @@ class FirstAdministrator implements ApplicationRunner {
             log.atInfo()
                     .addKeyValue("customerId", administrator.id())
                     .log("first administrator registered");
-        } catch (PasswordTooCommon _) {
-            throw new InvalidSetting(PASSWORD_PROPERTY, "is too easy to guess", ACTION);
-        } catch (EmailTaken _) {
+        } catch (PasswordTooCommonException _) {
+            throw new InvalidSettingException(PASSWORD_PROPERTY, "is too easy to guess", ACTION);
+        } catch (EmailTakenException _) {
             log.info("first administrator registered by another instance");
         }
     }

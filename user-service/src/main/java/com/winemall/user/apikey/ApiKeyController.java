@@ -8,7 +8,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.starter.web.StepUpRequired;
+import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.tokens.KeyExchange;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.PersonName;
@@ -77,7 +77,7 @@ class ApiKeyController {
     @ResponseStatus(HttpStatus.CREATED)
     CreatedApiKey create(Caller caller, @Valid @RequestBody NewApiKey body) {
         var now = clock.instant();
-        StepUpRequired.check(now);
+        StepUpRequiredException.check(now);
         if (body.roles().isEmpty() || !ROLES.containsAll(body.roles())) {
             throw ProblemException.invalid(
                     "roles", "must be one or more of CELLAR, SUPPORT and ACCOUNTING");

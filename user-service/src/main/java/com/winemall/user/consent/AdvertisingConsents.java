@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.Member;
@@ -67,7 +67,7 @@ public class AdvertisingConsents {
     /// Ends the consent of a member whom the age check has found to be a minor. The member can
     /// agree again only after passing the check.
     public void excludeMinor(CustomerId id) {
-        var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
         var before = member.advertising();
         if (before == null || before.source() != Source.AGE_CHECK) {
             store(member, false, Source.AGE_CHECK);

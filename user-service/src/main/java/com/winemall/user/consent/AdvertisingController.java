@@ -5,7 +5,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.MemberRepository;
 import io.swagger.v3.oas.annotations.Operation;
@@ -56,7 +56,7 @@ class AdvertisingController {
     @PutMapping("/api/users/me/advertising")
     @Transactional
     Profile decideOnAdvertising(Caller caller, @Valid @RequestBody AdvertisingWish body) {
-        var member = members.findLockedById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         consents.decide(member, body.agreed(), Source.ACCOUNT);
         return member.profile();
     }

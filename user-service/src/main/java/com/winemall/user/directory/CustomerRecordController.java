@@ -4,7 +4,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.RetryLater;
+import com.winemall.starter.web.RetryLaterException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
@@ -13,7 +13,7 @@ import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.AccountBlock;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.DeleteAccountHandler;
@@ -91,7 +91,7 @@ class CustomerRecordController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/record")
     CustomerRecord ownRecord(Caller caller) {
-        return recordOf(members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new));
+        return recordOf(members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new));
     }
 
     /// @param id the customer ID
@@ -198,7 +198,7 @@ class CustomerRecordController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     void sendClaimLink(@PathVariable UUID id) {
         if (!claimAccount.sendLink(unclaimed(id), AskedBy.STAFF)) {
-            throw new RetryLater(CommonProblem.TOO_MANY_REQUESTS, Duration.ofDays(1));
+            throw new RetryLaterException(CommonProblem.TOO_MANY_REQUESTS, Duration.ofDays(1));
         }
     }
 

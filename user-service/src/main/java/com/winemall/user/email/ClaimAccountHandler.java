@@ -7,7 +7,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.user.consent.AdvertisingConsents;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
@@ -94,7 +94,7 @@ public class ClaimAccountHandler {
     /// @throws ProblemException `INVALID_LINK`
     Member find(Secret token) {
         var link = tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
-        return members.findOneById(link.customerId()).orElseThrow(AccountDeleted::new);
+        return members.findOneById(link.customerId()).orElseThrow(AccountDeletedException::new);
     }
 
     /// @param advertising the marketing consent, or null to keep the imported one
@@ -107,7 +107,7 @@ public class ClaimAccountHandler {
             String passwordHash,
             @Nullable Boolean advertising) {
         var link = tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
-        var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
         // Another request may have used the token before this one got the lock.
         if (tokens.find(token, Purpose.CLAIM_ACCOUNT).isEmpty()) {
             throw new InvalidLinkException();

@@ -5,7 +5,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.RetryLater;
+import com.winemall.starter.web.RetryLaterException;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
@@ -91,7 +91,7 @@ class ConfirmEmailController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     void sendLinkAgain(Caller caller) {
         if (!confirmEmail.requestAgain(caller.id())) {
-            throw new RetryLater(CommonProblem.TOO_MANY_REQUESTS, Purpose.CONFIRM_EMAIL.lifetime());
+            throw new RetryLaterException(CommonProblem.TOO_MANY_REQUESTS, Purpose.CONFIRM_EMAIL.lifetime());
         }
     }
 

@@ -6,12 +6,12 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailLockRepository;
-import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.FormerMailboxRepository;
-import com.winemall.user.member.FreshLoginRequired;
+import com.winemall.user.member.FreshLoginRequiredException;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.MemberRepository;
@@ -64,7 +64,7 @@ public class ConfirmEmailHandler {
 
     /// Sends a link to the member's own address, or to a new one.
     ///
-    /// @throws EmailTaken if the address belongs to another member
+    /// @throws EmailTakenException if the address belongs to another member
     void request(VerifiedPassword verified, EmailAddress email) {
         requestIfFree(verifier.lock(verified), email);
     }
@@ -78,11 +78,11 @@ public class ConfirmEmailHandler {
     /// @return false if the member has a password or a confirmed address
     /// @throws ProblemException `FRESH_LOGIN_REQUIRED`
     boolean correct(CustomerId id, EmailAddress email, @Nullable Instant providerLogin) {
-        var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
         if (member.hasPassword() || member.emailConfirmed()) {
             return false;
         }
-        FreshLoginRequired.check(providerLogin, clock.instant());
+        FreshLoginRequiredException.check(providerLogin, clock.instant());
         requestIfFree(member, email);
         return true;
     }
@@ -91,7 +91,7 @@ public class ConfirmEmailHandler {
         members.findByEmailKey(email.key())
                 .filter(holder -> !holder.id().equals(member.id()))
                 .ifPresent(_ -> {
-                    throw new EmailTaken();
+                    throw new EmailTakenException();
                 });
         request(member, email);
     }
@@ -100,7 +100,7 @@ public class ConfirmEmailHandler {
     ///
     /// @return false if no link was sent, because the limit of links is reached
     boolean requestAgain(CustomerId id) {
-        var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
         return member.emailConfirmed() || request(member, new EmailAddress(member.email()));
     }
 
@@ -143,14 +143,14 @@ public class ConfirmEmailHandler {
     ///   or has confirmed the same mailbox
     void confirm(Secret token) {
         var link = tokens.find(token, Purpose.CONFIRM_EMAIL).orElseThrow(InvalidLinkException::new);
-        var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
+        var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
         confirm(member, new EmailAddress(link.email()));
     }
 
     /// @param member the member, which must be locked or new
     public void confirm(Member member, EmailAddress email) {
         if (!emailLocks.claimForConfirmation(member, email)) {
-            throw new EmailTaken();
+            throw new EmailTakenException();
         }
         boolean changed = !member.email().equals(email.value());
         if (!member.emailConfirmed() && mailboxes.include(email)) {
@@ -161,7 +161,7 @@ public class ConfirmEmailHandler {
         }
         var membershipBefore = member.membership();
         member.confirmEmail(email, clock.instant());
-        EmailTaken.ifRefused(() -> members.saveAndFlush(member));
+        EmailTakenException.ifRefused(() -> members.saveAndFlush(member));
         if (changed) {
             tokens.deleteAll(member.id());
         }

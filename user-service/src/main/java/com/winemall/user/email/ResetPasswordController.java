@@ -7,7 +7,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
@@ -134,7 +134,7 @@ class ResetPasswordController {
         var hash = passwords.hash(body.password());
         transaction.executeWithoutResult(_ -> {
             attempts.reset(link.email(), ClientNetwork.of(request));
-            var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
+            var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
             // Another request may have used the token before this one got the lock.
             if (tokens.find(body.token(), Purpose.RESET_PASSWORD).isEmpty()) {
                 throw new InvalidLinkException();

@@ -8,7 +8,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.consent.AdvertisingConsents;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -90,7 +90,7 @@ class IdentificationController {
                             "You may buy wine from 1 January of the year in which you turn 19");
                 }
                 yield people.identify(caller.id(), person)
-                        .orElseThrow(AccountDeleted::new)
+                        .orElseThrow(AccountDeletedException::new)
                         .profile();
             }
             case AdultCheck.Answer.UnknownToken _ ->

@@ -1,7 +1,7 @@
 package com.winemall.user.identity;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.ProviderStatus;
 import com.winemall.settings.ProviderStatus.State;
 import com.winemall.settings.Providers;
@@ -45,7 +45,7 @@ class PortOneAdultCheck implements AdultCheck {
     private final String channelKey;
     private final IdGenerator ids;
 
-    /// @throws InvalidSetting if a setting without a default is missing
+    /// @throws InvalidSettingException if a setting without a default is missing
     @Autowired
     PortOneAdultCheck(
             IdentificationSettings settings, RestClient.Builder builder, IdGenerator ids) {
@@ -71,7 +71,7 @@ class PortOneAdultCheck implements AdultCheck {
     }
 
     private static String require(String setting, @Nullable String value) {
-        return InvalidSetting.require(
+        return InvalidSettingException.require(
                 SETTINGS + setting, value, "Copy it from PortOne's console, see docs/payments.md");
     }
 

@@ -6,7 +6,7 @@ import com.winemall.tokens.Role;
 import com.winemall.user.consent.AdvertisingConsents;
 import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.FormerMailboxRepository;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
@@ -72,7 +72,7 @@ class ImportCustomersHandler {
         for (var batch : rows.stream().gather(Gatherers.windowFixed(ROWS_PER_BATCH)).toList()) {
             try {
                 report.add(importBatch(batch, options));
-            } catch (EmailTaken _) {
+            } catch (EmailTakenException _) {
                 // One of these customers has signed up this moment. The second attempt finds the
                 // account.
                 report.add(importBatch(batch, options));

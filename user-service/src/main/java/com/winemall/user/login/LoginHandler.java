@@ -3,7 +3,7 @@ package com.winemall.user.login;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.user.member.AccountBlocked;
+import com.winemall.user.member.AccountBlockedException;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.secondfactor.SecondFactors;
@@ -57,13 +57,13 @@ class LoginHandler {
 
     /// @param member the locked member
     TokenPair loginFrom(String provider, Member member) {
-        var session = open(AccountBlocked.check(member), provider, provider);
+        var session = open(AccountBlockedException.check(member), provider, provider);
         return pair(accessTokens.issueAfterProviderLogin(member, session), session.refreshToken());
     }
 
     /// @param member the locked member
     TokenPair loginWithPasskey(Member member) {
-        return tokens(member, open(AccountBlocked.check(member), null, "passkey"));
+        return tokens(member, open(AccountBlockedException.check(member), null, "passkey"));
     }
 
     private Session open(Member member, @Nullable String provider, String with) {

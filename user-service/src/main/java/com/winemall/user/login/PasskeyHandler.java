@@ -8,15 +8,15 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.UserProblem;
 import com.winemall.user.login.LoginHandler.TokenPair;
-import com.winemall.user.member.AccountBlocked;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountBlockedException;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.PasskeyChallenges;
-import com.winemall.user.passkey.PasskeyRefused;
+import com.winemall.user.passkey.PasskeyRefusedException;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
@@ -81,7 +81,7 @@ class PasskeyHandler {
                             .orElseThrow(PasskeyHandler::unknown);
             challenges.spend(answer.challenge(), LOGIN_SCOPE);
             if (!passkeys.use(credential, signCount)) {
-                throw new PasskeyRefused();
+                throw new PasskeyRefusedException();
             }
             return logins.loginWithPasskey(member);
         });
@@ -109,7 +109,7 @@ class PasskeyHandler {
             var member = lock(id);
             challenges.spend(answer.challenge(), scopeToAdd(member, secondFactors.isOn(id)));
             requireRoom(member);
-            var passkey = passkeys.add(credential, answer.name()).orElseThrow(PasskeyRefused::new);
+            var passkey = passkeys.add(credential, answer.name()).orElseThrow(PasskeyRefusedException::new);
             events.publishRequest(new PasskeyAdded(id, member.version(), passkey.createdAt()));
             SecurityLog.about(id).addKeyValue("passkeyId", passkey.id()).log("passkey added");
             return passkey;
@@ -138,8 +138,8 @@ class PasskeyHandler {
     }
 
     private Member lock(CustomerId id) {
-        return AccountBlocked.check(
-                members.findLockedById(id.value()).orElseThrow(AccountDeleted::new));
+        return AccountBlockedException.check(
+                members.findLockedById(id.value()).orElseThrow(AccountDeletedException::new));
     }
 
     private void requireRoom(Member member) {

@@ -37,7 +37,7 @@ public class PasswordVerifier {
     ///
     /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`
     public VerifiedPassword verify(Caller caller, Secret password, HttpServletRequest request) {
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return verify(member.email(), password, ClientNetwork.of(request));
     }
 
@@ -66,14 +66,14 @@ public class PasswordVerifier {
     ///
     /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`, if the password has changed or
     ///   the login was locked since the verification
-    /// @throws AccountBlocked if staff have blocked the account
+    /// @throws AccountBlockedException if staff have blocked the account
     @Transactional(propagation = Propagation.MANDATORY)
     public Member lock(VerifiedPassword verified) {
         var before = verified.member();
         attempts.succeeded(before.email(), verified.client());
         return members.findLockedById(before.id().value())
                 .filter(member -> member.passwordHash().equals(before.passwordHash()))
-                .map(AccountBlocked::check)
+                .map(AccountBlockedException::check)
                 .orElseThrow(PasswordVerifier::badCredentials);
     }
 

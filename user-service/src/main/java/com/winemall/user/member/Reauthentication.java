@@ -34,11 +34,11 @@ public class Reauthentication {
         if (password != null) {
             return verifier.verify(caller, password, request).member();
         }
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         if (member.hasPassword()) {
             throw ProblemException.invalid("password", "must not be null");
         }
-        FreshLoginRequired.check(
+        FreshLoginRequiredException.check(
                 token.getClaimAsInstant(SessionRepository.PROVIDER_LOGIN_CLAIM), clock.instant());
         return member;
     }

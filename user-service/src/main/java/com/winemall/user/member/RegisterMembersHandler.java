@@ -33,12 +33,12 @@ public class RegisterMembersHandler {
         this.clock = clock;
     }
 
-    /// @throws EmailTaken if the address belongs to a member
+    /// @throws EmailTakenException if the address belongs to a member
     public Member handle(NewMember wanted) {
         return handle(List.of(wanted)).getFirst();
     }
 
-    /// @throws EmailTaken if one of the addresses belongs to a member; then none is added
+    /// @throws EmailTakenException if one of the addresses belongs to a member; then none is added
     public List<Member> handle(List<NewMember> wanted) {
         var now = clock.instant();
         return add(wanted.stream().map(one -> new Member(ids.next(), one, now)).toList());
@@ -52,12 +52,12 @@ public class RegisterMembersHandler {
         return member;
     }
 
-    /// @throws EmailTaken if one of the addresses belongs to a member; then none is added
+    /// @throws EmailTakenException if one of the addresses belongs to a member; then none is added
     public List<Member> add(List<Member> added) {
         if (!emailLocks.claimForSignUp(added)) {
-            throw new EmailTaken();
+            throw new EmailTakenException();
         }
-        EmailTaken.ifRefused(() -> members.saveAllAndFlush(added));
+        EmailTakenException.ifRefused(() -> members.saveAllAndFlush(added));
         events.publish(
                 added.stream()
                         .map(member ->

@@ -51,7 +51,7 @@ public class SecurityChanges {
             List<String> subjects,
             List<Role> roles,
             @Nullable CustomerId formerAdministrator) {
-        var administrator = members.findOneById(by.value()).orElseThrow(AccountDeleted::new);
+        var administrator = members.findOneById(by.value()).orElseThrow(AccountDeletedException::new);
         events.publishRequest(
                 new SecurityChangeMade(
                         by,

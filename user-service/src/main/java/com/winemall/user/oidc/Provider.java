@@ -2,7 +2,7 @@ package com.winemall.user.oidc;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.user.oidc.LoginSettings.ProviderSettings;
 import java.util.List;
@@ -29,20 +29,20 @@ public record Provider(
     private static final Pattern ISSUER =
             Pattern.compile("https://[^?#]+|http://(localhost|127\\.0\\.0\\.1)(:\\d+)?(/[^?#]*)?");
 
-    /// @throws InvalidSetting if a setting is missing or not safe
+    /// @throws InvalidSettingException if a setting is missing or not safe
     static Provider of(String id, ProviderSettings settings) {
         var prefix = "winemall.login.providers." + id;
         if (!ID.matcher(id).matches()) {
-            throw new InvalidSetting(prefix, "may have only small letters and digits", ACTION);
+            throw new InvalidSettingException(prefix, "may have only small letters and digits", ACTION);
         }
         var known = Known.of(id);
         var issuer = settings.issuer() == null ? known.issuer() : settings.issuer();
         if (issuer == null || !ISSUER.matcher(issuer).matches()) {
-            throw new InvalidSetting(prefix + ".issuer", "is not an https URL", ACTION);
+            throw new InvalidSettingException(prefix + ".issuer", "is not an https URL", ACTION);
         }
         var scopes = requireNonNullElse(settings.scopes(), known.scopes());
         if (!scopes.contains("openid")) {
-            throw new InvalidSetting(prefix + ".scopes", "lacks openid", ACTION);
+            throw new InvalidSettingException(prefix + ".scopes", "lacks openid", ACTION);
         }
         var secret = Secret.valueOf(settings.clientSecret());
         return new Provider(
@@ -50,8 +50,8 @@ public record Provider(
                 requireNonNullElse(settings.name(), known.name()),
                 requireNonNullElse(settings.name(), known.nameKo()),
                 issuer,
-                InvalidSetting.require(prefix + ".client-id", settings.clientId(), ACTION),
-                new Secret(InvalidSetting.require(prefix + ".client-secret", secret, ACTION)),
+                InvalidSettingException.require(prefix + ".client-id", settings.clientId(), ACTION),
+                new Secret(InvalidSettingException.require(prefix + ".client-secret", secret, ACTION)),
                 scopes,
                 requireNonNullElse(settings.trustEmail(), known.trustEmail()),
                 settings.adminKey());

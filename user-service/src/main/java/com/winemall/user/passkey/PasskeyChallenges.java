@@ -44,12 +44,12 @@ public class PasskeyChallenges implements RetentionPolicyProvider {
         return signed(Long.toString(expiry), RandomToken.next().value(), scope);
     }
 
-    /// @throws PasskeyRefused if the challenge was not issued for this scope, has expired or has
+    /// @throws PasskeyRefusedException if the challenge was not issued for this scope, has expired or has
     ///   been spent
     @Transactional(propagation = Propagation.MANDATORY)
     public void spend(String challenge, String scope) {
         if (!isValid(challenge, scope)) {
-            throw new PasskeyRefused();
+            throw new PasskeyRefusedException();
         }
         int added =
                 jdbc.sql(
@@ -62,7 +62,7 @@ public class PasskeyChallenges implements RetentionPolicyProvider {
                         .param("now", utc(clock.instant()))
                         .update();
         if (added == 0) {
-            throw new PasskeyRefused();
+            throw new PasskeyRefusedException();
         }
     }
 

@@ -51,7 +51,7 @@ public class RelyingParty {
         return encode(member.toString().getBytes(UTF_8));
     }
 
-    /// @throws PasskeyRefused if a check fails
+    /// @throws PasskeyRefusedException if a check fails
     public Credential verifyNew(CustomerId member, NewPasskey answer) {
         var algorithms =
                 ALGORITHMS.stream()
@@ -85,7 +85,7 @@ public class RelyingParty {
     }
 
     /// @return the device's new count of signatures
-    /// @throws PasskeyRefused if a check fails
+    /// @throws PasskeyRefusedException if a check fails
     public long verifyLogin(Credential credential, PasskeyAssertion answer) {
         if (!answer.userHandle().equals(userHandle(credential.owner()))) {
             throw refusal(credential.owner(), "OtherUserHandle");
@@ -142,9 +142,9 @@ public class RelyingParty {
         }
     }
 
-    private static PasskeyRefused refusal(CustomerId member, String reason) {
+    private static PasskeyRefusedException refusal(CustomerId member, String reason) {
         SecurityLog.about(member).addKeyValue("reason", reason).log("passkey refused");
-        return new PasskeyRefused();
+        return new PasskeyRefusedException();
     }
 
     private static String encode(byte[] bytes) {

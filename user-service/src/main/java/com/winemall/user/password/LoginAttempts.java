@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.starter.web.RetryLater;
+import com.winemall.starter.web.RetryLaterException;
 import com.winemall.user.UserProblem;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public class LoginAttempts implements RetentionPolicyProvider {
     }
 
     /// @param client the client's network; see [com.winemall.starter.web.ClientNetwork]
-    /// @throws RetryLater if the client has to wait before its next attempt
+    /// @throws RetryLaterException if the client has to wait before its next attempt
     public void check(String email, String client) {
         var now = clock.instant();
         jdbc.sql(
@@ -66,7 +66,7 @@ public class LoginAttempts implements RetentionPolicyProvider {
 
     /// Counts a wrong password.
     ///
-    /// @throws RetryLater if the wait began while the password was compared
+    /// @throws RetryLaterException if the wait began while the password was compared
     public void failed(String email, String client) {
         var now = clock.instant();
         var hasToWait =
@@ -103,7 +103,7 @@ public class LoginAttempts implements RetentionPolicyProvider {
     /// Clears the failures after a right password. It runs in the transaction of the action that
     /// the password allows.
     ///
-    /// @throws RetryLater if the wait began while the password was compared
+    /// @throws RetryLaterException if the wait began while the password was compared
     @Transactional(propagation = Propagation.MANDATORY)
     public void succeeded(String email, String client) {
         var now = clock.instant();
@@ -132,8 +132,8 @@ public class LoginAttempts implements RetentionPolicyProvider {
                 RetentionPolicy.forTable("password_guess", "last_at < :before", FORGOTTEN_AFTER));
     }
 
-    private static RetryLater locked(Duration remaining) {
-        return new RetryLater(UserProblem.LOGIN_LOCKED, remaining);
+    private static RetryLaterException locked(Duration remaining) {
+        return new RetryLaterException(UserProblem.LOGIN_LOCKED, remaining);
     }
 
     /// The key is hashed, because people sometimes type their password into the address field.

@@ -53,7 +53,7 @@ public class Passwords implements AutoCloseable {
     /// Hashes a new password. Each way to set one leads here, so this is where common ones are
     /// refused.
     ///
-    /// @throws PasswordTooCommon if the password is easy to guess
+    /// @throws PasswordTooCommonException if the password is easy to guess
     /// @throws ProblemException `SERVICE_UNAVAILABLE` if no permit is free in time
     public String hash(Secret password) {
         var text = composed(password);
@@ -62,7 +62,7 @@ public class Passwords implements AutoCloseable {
                         CommonPasswords.include(text)
                                 ? Optional.empty()
                                 : Optional.of(encoder.encode(text)));
-        return hash.orElseThrow(PasswordTooCommon::new);
+        return hash.orElseThrow(PasswordTooCommonException::new);
     }
 
     /// @throws ProblemException `SERVICE_UNAVAILABLE` if no permit is free in time

@@ -8,10 +8,10 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.starter.web.StepUpRequired;
+import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.starter.web.pictures.QrCode;
 import com.winemall.tokens.Revocation;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
@@ -71,7 +71,7 @@ class SecondFactorController {
     @RolesAllowed("CUSTOMER")
     @GetMapping(OWN)
     State state(Caller caller) {
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return new State(factors.isOn(member.id()), factors.isRequiredFor(member) ? true : null);
     }
 
@@ -110,7 +110,7 @@ class SecondFactorController {
     @PostMapping(OWN + "/confirmation")
     RecoveryCodes confirm(
             Caller caller, @AuthenticationPrincipal Jwt token, @Valid @RequestBody Code body) {
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
+        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         var codes =
                 factors.confirm(
                         member, body.code(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
@@ -162,7 +162,7 @@ class SecondFactorController {
                     CommonProblem.FORBIDDEN,
                     "Remove your own second factor with your password and a code, at " + OWN);
         }
-        StepUpRequired.check(clock.instant());
+        StepUpRequiredException.check(clock.instant());
         if (!remove(new CustomerId(id), caller)) {
             throw new ProblemException(
                     CommonProblem.NOT_FOUND,

@@ -10,7 +10,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.AccountDeleted;
+import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.SecurityChanges;
@@ -176,7 +176,7 @@ public class SecondFactors {
         use(member, factor, code);
         var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();
         transaction.executeWithoutResult(_ -> {
-            turnOn(members.findLockedById(member.getId()).orElseThrow(AccountDeleted::new), codes);
+            turnOn(members.findLockedById(member.getId()).orElseThrow(AccountDeletedException::new), codes);
             passkeys.removeAll(member.id());
             sessions.endAllBut(loginId, member.id());
         });

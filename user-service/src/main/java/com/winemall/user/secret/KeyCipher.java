@@ -2,7 +2,7 @@ package com.winemall.user.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.security.GeneralSecurityException;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -36,13 +36,13 @@ public final class KeyCipher {
         }
     }
 
-    /// @throws InvalidSetting if it was encrypted with another secret
+    /// @throws InvalidSettingException if it was encrypted with another secret
     public byte[] decrypt(String name, byte[] encrypted) {
         try {
             return cipher(Cipher.DECRYPT_MODE, name, encrypted)
                     .doFinal(encrypted, NONCE_BYTES, encrypted.length - NONCE_BYTES);
         } catch (AEADBadTagException _) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.keys.encryption-secret",
                     "is not the secret that key " + name + " was encrypted with",
                     "Set it to the previous secret, or see \"Rotate the JWT signing key\" in the runbook");

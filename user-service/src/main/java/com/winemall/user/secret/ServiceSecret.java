@@ -1,6 +1,6 @@
 package com.winemall.user.secret;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ public class ServiceSecret {
     private final byte[] secret;
     private final Map<Purpose, SecretKey> keys = new ConcurrentHashMap<>();
 
-    /// @throws InvalidSetting if the secret is missing, too short or the local mall's
+    /// @throws InvalidSettingException if the secret is missing, too short or the local mall's
     ServiceSecret(SecretSettings settings, Environment environment) {
         this.secret = SETTING.require(settings.encryptionSecret(), environment);
     }

@@ -8,7 +8,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.StepUpRequired;
+import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
@@ -83,7 +83,7 @@ class StaffController {
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     StaffMember invite(Caller caller, @Valid @RequestBody Invitation body) {
-        StepUpRequired.check(clock.instant());
+        StepUpRequiredException.check(clock.instant());
         if (body.role() == Role.CUSTOMER) {
             throw ProblemException.invalid("role", "must be CELLAR, SUPPORT, ACCOUNTING or ADMIN");
         }
@@ -134,7 +134,7 @@ class StaffController {
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(Caller caller, @PathVariable UUID id) {
-        StepUpRequired.check(clock.instant());
+        StepUpRequiredException.check(clock.instant());
         if (!roles.remove(new CustomerId(id), caller.id())) {
             throw new ProblemException(
                     CommonProblem.NOT_FOUND, "No member of the staff has the id " + id);

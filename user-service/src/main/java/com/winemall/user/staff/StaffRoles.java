@@ -8,7 +8,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.AccountBlocked;
+import com.winemall.user.member.AccountBlockedException;
 import com.winemall.user.member.Administrators;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
@@ -138,7 +138,7 @@ class StaffRoles {
     void accept(CustomerId id, Secret token) {
         administrators.lock();
         var member = members.findLockedById(id.value()).orElseThrow(StaffRoles::invalidLink);
-        AccountBlocked.check(member);
+        AccountBlockedException.check(member);
         var invitation =
                 invitations
                         .findOneById(id.value())

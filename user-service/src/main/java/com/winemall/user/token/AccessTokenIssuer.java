@@ -4,7 +4,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
-import com.winemall.starter.web.StepUpRequired;
+import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.KeyExchange;
@@ -67,7 +67,7 @@ public class AccessTokenIssuer {
 
     private JWTClaimsSet.Builder claimsOf(Member member, Role role, Session session) {
         return claimsOf(member, role)
-                .claim(StepUpRequired.AUTH_TIME_CLAIM, session.beganAt().getEpochSecond())
+                .claim(StepUpRequiredException.AUTH_TIME_CLAIM, session.beganAt().getEpochSecond())
                 .claim(Revocation.LOGIN_CLAIM, session.id().toString())
                 .claim(Revocation.ISSUED_CLAIM, session.renewedAt().toEpochMilli());
     }

@@ -1,6 +1,6 @@
 package com.winemall.user.token;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.clients.api.AuditorApi;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.SecretSetting;
@@ -29,7 +29,7 @@ class AuditorController implements AuditorApi {
     private final byte @Nullable [] secretHash;
     private final AccessTokenIssuer tokens;
 
-    /// @throws InvalidSetting if the secret is too short or the local mall's
+    /// @throws InvalidSettingException if the secret is too short or the local mall's
     AuditorController(AuditorSettings settings, AccessTokenIssuer tokens, Environment environment) {
         var secret = settings.secret();
         if (secret != null) {

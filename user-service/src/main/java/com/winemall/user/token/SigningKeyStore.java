@@ -11,7 +11,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.LoadedAtStart;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Es256;
@@ -60,7 +60,7 @@ class SigningKeyStore extends LoadedAtStart {
         this.clock = clock;
     }
 
-    /// @throws InvalidSetting if the stored keys were encrypted with another secret
+    /// @throws InvalidSettingException if the stored keys were encrypted with another secret
     @Override
     protected void load() {
         reread();

@@ -3,7 +3,7 @@ package com.winemall.user.admin;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.user.admin.FirstAdministrator.AdminSettings;
 import java.io.IOException;
@@ -28,7 +28,7 @@ class FirstAdministratorTest {
 
         assertThatCode(() -> start(settings, local)).doesNotThrowAnyException();
         assertThatThrownBy(() -> start(settings, anywhere))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.admin.password is the local mall's");
     }
 
@@ -43,7 +43,7 @@ class FirstAdministratorTest {
         var settings = new AdminSettings(email, password == null ? null : new Secret(password));
 
         assertThatThrownBy(() -> start(settings, anywhere))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageStartingWith("winemall.admin.");
     }
 

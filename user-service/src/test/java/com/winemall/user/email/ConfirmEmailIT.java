@@ -17,7 +17,7 @@ import com.winemall.user.Api;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailTaken;
+import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.MemberRepository;
 import java.text.ParseException;
 import java.time.Duration;
@@ -129,7 +129,7 @@ class ConfirmEmailIT {
         transaction.executeWithoutResult(status -> {
             var member = members.findLockedById(UUID.fromString(tagged.id())).orElseThrow();
             assertThatThrownBy(() -> confirming.confirm(member, new EmailAddress(tagged.email())))
-                    .isInstanceOf(EmailTaken.class);
+                    .isInstanceOf(EmailTakenException.class);
 
             assertThat(members.findOneById(member.id().value()))
                     .as("an error would have aborted the transaction")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.ProviderStatus;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
@@ -136,7 +136,7 @@ class PortOneAdultCheckTest {
     @Test
     void without_its_settings_there_is_no_agency() {
         assertThatThrownBy(() -> agency(null, PATIENT))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.identification.portone.store-id is not set");
     }
 

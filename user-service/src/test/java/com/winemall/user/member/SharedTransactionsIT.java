@@ -118,8 +118,8 @@ class SharedTransactionsIT {
         var first = members.saveAndFlush(aMember("Anna"));
         var second = aMember("Bora", first.email());
 
-        assertThatThrownBy(() -> EmailTaken.ifRefused(() -> members.saveAndFlush(second)))
-                .isInstanceOf(EmailTaken.class);
+        assertThatThrownBy(() -> EmailTakenException.ifRefused(() -> members.saveAndFlush(second)))
+                .isInstanceOf(EmailTakenException.class);
     }
 
     private static Member aMember(String name) {

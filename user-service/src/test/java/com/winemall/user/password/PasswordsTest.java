@@ -57,7 +57,7 @@ class PasswordsTest {
             })
     void a_common_password_is_refused(String common) {
         assertThatThrownBy(() -> passwords.hash(new Secret(common)))
-                .isInstanceOf(PasswordTooCommon.class);
+                .isInstanceOf(PasswordTooCommonException.class);
     }
 
     @ParameterizedTest

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import org.junit.jupiter.api.Test;
 
@@ -30,13 +30,13 @@ class KeyCipherTest {
         var encrypted = cipher.encrypt("kid", PLAIN);
 
         assertThatThrownBy(() -> cipherUnder("b".repeat(32)).decrypt("kid", encrypted))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("winemall.keys.encryption-secret");
         assertThatThrownBy(() -> cipher.decrypt("other", encrypted))
-                .isInstanceOf(InvalidSetting.class);
+                .isInstanceOf(InvalidSettingException.class);
         encrypted[encrypted.length - 1] ^= 1;
         assertThatThrownBy(() -> cipher.decrypt("kid", encrypted))
-                .isInstanceOf(InvalidSetting.class);
+                .isInstanceOf(InvalidSettingException.class);
     }
 
     private static KeyCipher cipherUnder(String secret) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import com.winemall.user.secret.ServiceSecret.SecretSettings;
@@ -35,7 +35,7 @@ class ServiceSecretTest {
         var settings = new SecretSettings(value == null ? null : new Secret(value));
 
         assertThatThrownBy(() -> new ServiceSecret(settings, new MockEnvironment()))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageStartingWith("winemall.keys.encryption-secret");
     }
 
@@ -47,7 +47,7 @@ class ServiceSecretTest {
 
         assertThatCode(() -> new ServiceSecret(settings, local)).doesNotThrowAnyException();
         assertThatThrownBy(() -> new ServiceSecret(settings, new MockEnvironment()))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("local mall")
                 .hasMessageNotContaining(secretOfTheLocalMall());
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jwt.SignedJWT;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.clients.api.AuditorApi.Credentials;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
@@ -85,7 +85,7 @@ class AuditorIT {
     void a_well_known_or_short_secret_is_refused() {
         for (var secret : List.of(SECRET, "short", " ")) {
             assertThatThrownBy(() -> auditor(new Secret(secret)))
-                    .isInstanceOf(InvalidSetting.class)
+                    .isInstanceOf(InvalidSettingException.class)
                     .hasMessageStartingWith("winemall.auditor.secret ");
         }
     }

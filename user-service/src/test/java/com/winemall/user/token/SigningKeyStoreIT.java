@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
@@ -77,7 +77,7 @@ class SigningKeyStoreIT {
         var others = new SigningKeyStore(jdbc, TestSecrets.of("t".repeat(32)), clock);
 
         assertThatThrownBy(others::start)
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageStartingWith("winemall.keys.encryption-secret");
         assertThat(jdbc.sql("select count(*) from signing_key").query(Integer.class).single())
                 .isEqualTo(1);

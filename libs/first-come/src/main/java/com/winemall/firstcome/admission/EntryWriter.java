@@ -162,7 +162,7 @@ public class EntryWriter implements CommitOwner {
 
     /// Whether every entry would fail in this way at the moment.
     public static boolean isOutage(RuntimeException failure) {
-        return failure instanceof GroupCommit.Overloaded || Outage.isTransient(failure);
+        return failure instanceof GroupCommit.OverloadedException || Outage.isTransient(failure);
     }
 
     private List<Map<String, String>> writeBatch(List<List<StreamEntry>> requests) {

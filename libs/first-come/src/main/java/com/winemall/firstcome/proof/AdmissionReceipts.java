@@ -12,7 +12,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.postgres.LotteryRepository;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.SecretSetting;
 import com.winemall.tokens.Es256;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +47,7 @@ public class AdmissionReceipts {
     private final Es256.Signer lots;
     private final Es256.Signer lists;
 
-    /// @throws InvalidSetting if the key is missing or invalid, or if it is the published key of
+    /// @throws InvalidSettingException if the key is missing or invalid, or if it is the published key of
     ///   the local mall and this is another installation
     AdmissionReceipts(FirstComeSettings settings, LotteryRepository lotteries, Environment environment) {
         this.lotteries = lotteries;
@@ -58,7 +58,7 @@ public class AdmissionReceipts {
         try {
             this.key = ECKey.parse(text);
             if (!key.getCurve().equals(Curve.P_256) || key.getKeyID() == null) {
-                throw new InvalidSetting(PROPERTY, "is not on P-256 or has no kid", ACTION);
+                throw new InvalidSettingException(PROPERTY, "is not on P-256 or has no kid", ACTION);
             }
             if (!key.isPrivate()) {
                 throw notPrivate();
@@ -71,8 +71,8 @@ public class AdmissionReceipts {
         }
     }
 
-    private static InvalidSetting notPrivate() {
-        return new InvalidSetting(PROPERTY, "is not a private key", ACTION);
+    private static InvalidSettingException notPrivate() {
+        return new InvalidSettingException(PROPERTY, "is not a private key", ACTION);
     }
 
     /// @param lines all admissions that share one number

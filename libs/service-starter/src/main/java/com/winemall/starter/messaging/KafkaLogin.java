@@ -1,6 +1,6 @@
 package com.winemall.starter.messaging;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
@@ -32,14 +32,14 @@ record KafkaLogin(
 
     /// Adds the credentials, if any, to the settings that producers, consumers and admins share.
     ///
-    /// @throws InvalidSetting if the credentials are incomplete, or the protocol would ignore them
+    /// @throws InvalidSettingException if the credentials are incomplete, or the protocol would ignore them
     void addTo(KafkaProperties kafka) {
         var secret = Secret.valueOf(password);
         if (!StringUtils.hasLength(user) && !StringUtils.hasLength(secret)) {
             return;
         }
         if (!StringUtils.startsWithIgnoreCase(kafka.getSecurity().getProtocol(), "SASL_")) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "spring.kafka.security.protocol",
                     "does not use the user and password for Kafka",
                     "Set it to SASL_SSL");
@@ -59,7 +59,7 @@ record KafkaLogin(
             case "SCRAM-SHA-512", "SCRAM-SHA-256" -> ScramLoginModule.class;
             case "PLAIN" -> PlainLoginModule.class;
             default ->
-                    throw new InvalidSetting(
+                    throw new InvalidSettingException(
                             PREFIX + ".mechanism",
                             "is not known",
                             "Set it to SCRAM-SHA-512, SCRAM-SHA-256 or PLAIN");
@@ -68,7 +68,7 @@ record KafkaLogin(
 
     private static String quoted(String setting, @Nullable String value) {
         var escaped =
-                InvalidSetting.require(
+                InvalidSettingException.require(
                                 PREFIX + "." + setting, value, "Set both the user and the password")
                         .replace("\\", "\\\\")
                         .replace("\"", "\\\"")

@@ -89,7 +89,7 @@ public final class MessageCodec {
         return encoded;
     }
 
-    /// @throws MalformedMessage if the record is not a message of the topic
+    /// @throws MalformedMessageException if the record is not a message of the topic
     public <M extends Message> Received<M> decode(
             Topic<M> topic, ConsumerRecord<String, byte[]> raw) {
         var headers = raw.headers();
@@ -97,15 +97,15 @@ public final class MessageCodec {
         var type = required(headers, TYPE);
         var javaType = topic.types().get(type);
         if (javaType == null) {
-            throw new MalformedMessage(topic.name() + " has no message type " + type);
+            throw new MalformedMessageException(topic.name() + " has no message type " + type);
         }
         if (value == null) {
-            throw new MalformedMessage(type + " without a value");
+            throw new MalformedMessageException(type + " without a value");
         }
         try {
             @Nullable M message = json.readValue(value, javaType);
             if (message == null) {
-                throw new MalformedMessage(type + " without a value");
+                throw new MalformedMessageException(type + " without a value");
             }
             return new Received<>(
                     required(headers, "ce_id"),
@@ -113,7 +113,7 @@ public final class MessageCodec {
                     Instant.parse(required(headers, "ce_time")),
                     text(headers, "traceparent"));
         } catch (JacksonException | DateTimeException e) {
-            throw new MalformedMessage("not a valid " + type + ": " + e.getMessage(), e);
+            throw new MalformedMessageException("not a valid " + type + ": " + e.getMessage(), e);
         }
     }
 
@@ -125,7 +125,7 @@ public final class MessageCodec {
     private static String required(Headers headers, String name) {
         var value = text(headers, name);
         if (value == null) {
-            throw new MalformedMessage("missing header " + name);
+            throw new MalformedMessageException("missing header " + name);
         }
         return value;
     }

@@ -38,7 +38,7 @@ public final class MessagePublisher {
         this.clock = clock;
     }
 
-    /// @throws MessagesNotSent if the broker did not acknowledge all of them in time
+    /// @throws MessagesNotSentException if the broker did not acknowledge all of them in time
     public void sendAndAwait(List<Outgoing> messages) {
         var now = clock.instant();
         sendRecords(messages.stream().map(message -> codec.encode(message, now)).toList());
@@ -46,13 +46,13 @@ public final class MessagePublisher {
 
     /// Sends encoded records.
     ///
-    /// @throws MessagesNotSent if the broker did not acknowledge all of them in time
+    /// @throws MessagesNotSentException if the broker did not acknowledge all of them in time
     public void sendRecords(List<ProducerRecord<String, byte[]>> records) {
         sendEach(records).stream()
                 .flatMap(Optional::stream)
                 .findFirst()
                 .ifPresent(failure -> {
-                    throw new MessagesNotSent(records.size(), failure);
+                    throw new MessagesNotSentException(records.size(), failure);
                 });
     }
 
@@ -114,7 +114,7 @@ public final class MessagePublisher {
         try {
             return kafka.send(record);
         } catch (KafkaException | org.springframework.kafka.KafkaException e) {
-            if (!MessagesNotSent.isPermanent(e)) {
+            if (!MessagesNotSentException.isPermanent(e)) {
                 unreachable.put(record.topic(), e);
             }
             return CompletableFuture.failedFuture(e);

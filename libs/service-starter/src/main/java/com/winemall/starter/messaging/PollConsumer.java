@@ -169,7 +169,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
             }
             try {
                 decoded.add(new Decoded<>(raw, codec.decode(topic, raw)));
-            } catch (MalformedMessage e) {
+            } catch (MalformedMessageException e) {
                 undeliverable.add(new Undeliverable(raw, e, 1));
             }
         }
@@ -182,7 +182,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
         return type != null && !listener.listensFor(type);
     }
 
-    /// @throws MessagesNotSent if the broker did not accept it; the record must not be skipped then
+    /// @throws MessagesNotSentException if the broker did not accept it; the record must not be skipped then
     private void sendToDeadLetters(Undeliverable record) {
         var raw = record.raw();
         var letter =
@@ -190,7 +190,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
                         raw, listener.name(), record.failure(), record.attempts(), clock.instant());
         try {
             publisher.sendRecords(List.of(letter));
-        } catch (MessagesNotSent e) {
+        } catch (MessagesNotSentException e) {
             if (e.isOutage()) {
                 throw e;
             }

@@ -90,7 +90,7 @@ public final class PollConsumers implements SmartLifecycle {
     /// transaction. Throws whatever that consumer throws.
     ///
     /// @return the consumer's replies, to be sent if the transaction commits
-    /// @throws MalformedMessage if the record still cannot be deserialised
+    /// @throws MalformedMessageException if the record still cannot be deserialised
     /// @throws IllegalStateException if the service has no such consumer any more
     public List<Outgoing> redeliver(DeadRecord letter) {
         return consumers.stream()

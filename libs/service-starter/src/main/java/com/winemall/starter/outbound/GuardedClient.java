@@ -153,7 +153,7 @@ public final class GuardedClient implements AutoCloseable {
                     .addKeyValue("cause", cause.getClass().getSimpleName())
                     .log("outbound request failed");
             return new Hop(
-                    cause instanceof AddressNotAllowed
+                    cause instanceof AddressNotAllowedException
                             ? Unanswered.ADDRESS_NOT_ALLOWED
                             : Unanswered.UNREACHABLE,
                     null);
@@ -237,13 +237,13 @@ public final class GuardedClient implements AutoCloseable {
                             .filter(allowed::matches)
                             .toArray(InetAddress[]::new);
             if (addresses.length == 0) {
-                throw new AddressNotAllowed();
+                throw new AddressNotAllowedException();
             }
             return addresses;
         }
     }
 
-    private static final class AddressNotAllowed extends UnknownHostException {}
+    private static final class AddressNotAllowedException extends UnknownHostException {}
 
     /// @param timeout the overall timeout, from the DNS lookup to the end of the last response
     /// @param bodyBytesMax the maximum number of response bytes to read

@@ -1,6 +1,6 @@
 package com.winemall.starter.secret;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.SecretRules;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
 public record SecretSetting(String property, String localValue) {
 
     /// @return the secret's bytes
-    /// @throws InvalidSetting if it is missing, too short or the local mall's
+    /// @throws InvalidSettingException if it is missing, too short or the local mall's
     public byte[] require(@Nullable Secret given, Environment environment) {
         return SecretRules.require(property, Secret.valueOf(given), localValue, environment);
     }

@@ -2,7 +2,7 @@ package com.winemall.starter.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -33,7 +33,7 @@ public final class WebhookSignatures {
 
     /// @param secret the sender's key: `whsec_` and the key in base64
     /// @param tolerance the maximum difference between a signature's timestamp and the local clock
-    /// @throws InvalidSetting if the secret is missing, too short or not base64
+    /// @throws InvalidSettingException if the secret is missing, too short or not base64
     public WebhookSignatures(
             SecretSetting setting,
             @Nullable Secret secret,
@@ -62,7 +62,7 @@ public final class WebhookSignatures {
             return Base64.getDecoder()
                     .decode(secret.startsWith(PREFIX) ? secret.substring(PREFIX.length()) : secret);
         } catch (IllegalArgumentException _) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     property,
                     "is not base64",
                     "Set it to the sender's: whsec_ and the output of openssl rand -base64 32");

@@ -1,7 +1,7 @@
 package com.winemall.starter.settings;
 
 import com.winemall.contracts.topic.Topics;
-import com.winemall.starter.messaging.MalformedMessage;
+import com.winemall.starter.messaging.MalformedMessageException;
 import com.winemall.starter.messaging.MessageCodec;
 import com.winemall.starter.messaging.PollMode;
 import com.winemall.starter.messaging.RecordListener;
@@ -53,7 +53,7 @@ class SettingsListener implements RecordListener {
         for (var raw : poll) {
             try {
                 readModel.store(codec.decode(Topics.ORDER_SETTINGS, raw).message().document());
-            } catch (MalformedMessage | JacksonException e) {
+            } catch (MalformedMessageException | JacksonException e) {
                 // The exception's message may quote the document, so only its type is logged.
                 log.atError()
                         .addKeyValue("offset", raw.offset())

@@ -80,7 +80,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         QueryTimeoutException.class,
         CannotCreateTransactionException.class,
         TransactionSystemException.class,
-        GroupCommit.Overloaded.class
+        GroupCommit.OverloadedException.class
     })
     ResponseEntity<Object> unavailable(Exception e, HttpServletRequest request) {
         // Thousands of requests can fail in this way, so their stack traces are omitted.

@@ -1,12 +1,12 @@
 package com.winemall.planted.problems;
 
 import com.winemall.starter.web.CommonProblem;
-import com.winemall.starter.web.RetryLater;
+import com.winemall.starter.web.RetryLaterException;
 import java.time.Duration;
 
 /// Creates a subclass from the starter.
 class RackJob {
     void run() {
-        throw new RetryLater(CommonProblem.SERVICE_UNAVAILABLE, Duration.ZERO);
+        throw new RetryLaterException(CommonProblem.SERVICE_UNAVAILABLE, Duration.ZERO);
     }
 }

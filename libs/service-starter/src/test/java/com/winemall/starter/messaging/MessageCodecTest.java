@@ -109,7 +109,7 @@ class MessageCodecTest {
     void a_type_of_another_topic_is_malformed() {
         assertThatThrownBy(
                         () -> codec.decode(Topics.PRODUCT_COMMANDS, record("RedeemCoupon", "{}")))
-                .isInstanceOf(MalformedMessage.class)
+                .isInstanceOf(MalformedMessageException.class)
                 .hasMessage("product.commands has no message type RedeemCoupon");
     }
 
@@ -134,18 +134,18 @@ class MessageCodecTest {
     void a_value_that_does_not_match_its_type_is_malformed(String value) {
         assertThatThrownBy(
                         () -> codec.decode(Topics.PRODUCT_COMMANDS, record("CommitStock", value)))
-                .isInstanceOf(MalformedMessage.class)
+                .isInstanceOf(MalformedMessageException.class)
                 .hasMessageContaining("CommitStock");
     }
 
     @Test
     void a_missing_value_is_malformed() {
         assertThatThrownBy(() -> codec.decode(Topics.PRODUCT_COMMANDS, record("CommitStock", null)))
-                .isInstanceOf(MalformedMessage.class)
+                .isInstanceOf(MalformedMessageException.class)
                 .hasMessage("CommitStock without a value");
         assertThatThrownBy(
                         () -> codec.decode(Topics.PRODUCT_COMMANDS, record("CommitStock", "null")))
-                .isInstanceOf(MalformedMessage.class)
+                .isInstanceOf(MalformedMessageException.class)
                 .hasMessage("CommitStock without a value");
     }
 
@@ -156,7 +156,7 @@ class MessageCodecTest {
         record.headers().remove(header);
 
         assertThatThrownBy(() -> codec.decode(Topics.PRODUCT_COMMANDS, record))
-                .isInstanceOf(MalformedMessage.class)
+                .isInstanceOf(MalformedMessageException.class)
                 .hasMessage("missing header " + header);
     }
 
@@ -166,7 +166,7 @@ class MessageCodecTest {
         record.headers().remove("ce_time").add("ce_time", "yesterday".getBytes(UTF_8));
 
         assertThatThrownBy(() -> codec.decode(Topics.PRODUCT_COMMANDS, record))
-                .isInstanceOf(MalformedMessage.class)
+                .isInstanceOf(MalformedMessageException.class)
                 .hasMessageContaining("yesterday");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,7 +109,7 @@ class WebhookSignaturesTest {
             strings = {" ", "whsec_dG9vIHNob3J0", "whsec_this is no base64 but it is long enough!"})
     void the_service_does_not_start_without_a_valid_secret(@Nullable String secret) {
         assertThatThrownBy(() -> signatures(secret, new MockEnvironment()))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageStartingWith(SETTING.property());
     }
 
@@ -120,7 +120,7 @@ class WebhookSignaturesTest {
 
         assertThatCode(() -> signatures(SETTING.localValue(), local)).doesNotThrowAnyException();
         assertThatThrownBy(() -> signatures(SETTING.localValue(), new MockEnvironment()))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("local mall");
     }
 

@@ -1,6 +1,6 @@
 package com.winemall.notification.provider.ses;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.Providers;
 import jakarta.validation.constraints.NotBlank;
 import java.net.URI;
@@ -32,16 +32,16 @@ record SesSettings(
     /// Keeps a real shop from sending its mails to the simulator, and a trial from sending them to
     /// Amazon. Amazon's endpoints all use HTTPS.
     ///
-    /// @throws InvalidSetting if the endpoint does not fit the provider
+    /// @throws InvalidSettingException if the endpoint does not fit the provider
     void checkEndpoint(boolean isSimulator) {
         if (isSimulator && endpoint == null) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.mail.ses.endpoint",
                     "is not set",
                     "Set it to the simulator's address");
         }
         if (!isSimulator && endpoint != null && !"https".equals(endpoint.getScheme())) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.mail.ses.endpoint",
                     "does not use HTTPS, so it is not one of Amazon's",
                     "Remove it, or set " + Providers.MAIL + "=SIMULATOR to try the shop out");

@@ -10,7 +10,7 @@ import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.FromAddress;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.Providers;
 import com.winemall.starter.IdGenerator;
 import jakarta.activation.DataHandler;
@@ -51,7 +51,7 @@ class SmtpEmailGateway implements EmailGateway {
     private final IdGenerator ids;
     private final JavaMailSenderImpl sender = new JavaMailSenderImpl();
 
-    /// @throws InvalidSetting if a setting is missing or not safe
+    /// @throws InvalidSettingException if a setting is missing or not safe
     SmtpEmailGateway(
             SmtpSettings settings,
             MailSettings mails,

@@ -1,6 +1,6 @@
 package com.winemall.notification.provider.smtp;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -40,19 +40,19 @@ record SmtpSettings(
     }
 
     String requireHost() {
-        return InvalidSetting.require(
+        return InvalidSettingException.require(
                 "winemall.mail.smtp.host", host, "Set it to the name of your mail server");
     }
 
-    /// @throws InvalidSetting if it is missing, or would be sent unencrypted
+    /// @throws InvalidSettingException if it is missing, or would be sent unencrypted
     String requirePassword() {
         if (security == Security.NONE) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.mail.smtp.security",
                     "is NONE, so the password would be sent unencrypted",
                     "Use STARTTLS or TLS, or remove winemall.mail.smtp.username");
         }
-        return InvalidSetting.require(
+        return InvalidSettingException.require(
                 "winemall.mail.smtp.password",
                 Secret.valueOf(password),
                 "Set it, or remove winemall.mail.smtp.username");

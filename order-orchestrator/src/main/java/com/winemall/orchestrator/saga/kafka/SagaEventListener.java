@@ -6,7 +6,7 @@ import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.saga.SagaHandler;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
-import com.winemall.orchestrator.saga.SagaNotFound;
+import com.winemall.orchestrator.saga.SagaNotFoundException;
 import com.winemall.orchestrator.saga.SagaOutgoing;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
@@ -49,7 +49,7 @@ class SagaEventListener implements PollListener<OrderEvent> {
                                 .toList());
         for (int i = 0; i < poll.size(); i++) {
             if (decisions.get(i).isEmpty()) {
-                throw new SagaNotFound(poll.get(i).message().orderId());
+                throw new SagaNotFoundException(poll.get(i).message().orderId());
             }
         }
         return SagaOutgoing.of(poll, decisions);

@@ -1,6 +1,6 @@
 package com.winemall.order.fulfilment.address;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.HttpTimeouts;
 import java.time.Duration;
@@ -41,10 +41,10 @@ class JusoAddressSearch implements AddressSearch {
     private final RestClient http;
     private final String key;
 
-    /// @throws InvalidSetting if the key is missing
+    /// @throws InvalidSettingException if the key is missing
     JusoAddressSearch(AddressSearchSettings settings) {
         this.key =
-                InvalidSetting.require(
+                InvalidSettingException.require(
                         "winemall.address-search.juso-key",
                         Secret.valueOf(settings.jusoKey()),
                         "Apply for a key of the search API at business.juso.go.kr");

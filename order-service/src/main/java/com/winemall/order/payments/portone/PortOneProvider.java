@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.Providers;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.WebhookSignatures;
@@ -50,7 +50,7 @@ class PortOneProvider implements PaymentProvider {
     private final Supplier<PaymentMode> mode;
     private final JsonMapper json = JsonMapper.builder().build();
 
-    /// @throws InvalidSetting if a setting without a default is missing
+    /// @throws InvalidSettingException if a setting without a default is missing
     PortOneProvider(
             PortOneSettings settings,
             Supplier<PaymentMode> mode,
@@ -77,7 +77,7 @@ class PortOneProvider implements PaymentProvider {
     }
 
     private static String require(String setting, @Nullable String value) {
-        return InvalidSetting.require(
+        return InvalidSettingException.require(
                 SETTINGS + setting, value, "Copy it from PortOne's console, see docs/payments.md");
     }
 
@@ -212,7 +212,7 @@ class PortOneProvider implements PaymentProvider {
         }
         var reply = http.events(query);
         if (!reply.isDone()) {
-            throw new LedgerUnavailable(reason(reply), reply.isKeyRefused());
+            throw new LedgerUnavailableException(reason(reply), reply.isKeyRefused());
         }
         var items = reply.body().path("items").valueStream().toList();
         return new LedgerPage(
@@ -237,7 +237,7 @@ class PortOneProvider implements PaymentProvider {
                     return switch (find(new Charge(order, amount, 1, null))) {
                         case Intent it -> it.entry(order);
                         case NotKnown _ -> new LedgerEntry(order, Money.NONE, 0, 0, mode.get());
-                        case Unknown(var reason) -> throw new LedgerUnavailable(reason);
+                        case Unknown(var reason) -> throw new LedgerUnavailableException(reason);
                     };
                 });
     }

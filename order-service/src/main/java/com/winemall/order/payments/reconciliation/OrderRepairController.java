@@ -11,7 +11,7 @@ import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
-import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
@@ -107,7 +107,7 @@ class OrderRepairController implements OrderRepairApi {
     private @Nullable Intent intentOf(UUID id) {
         try {
             return ledger.intentOf(new OrderId(id)).orElse(null);
-        } catch (LedgerUnavailable e) {
+        } catch (LedgerUnavailableException e) {
             throw unavailable(e.toString());
         }
     }

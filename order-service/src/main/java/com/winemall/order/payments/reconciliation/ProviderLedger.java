@@ -15,7 +15,7 @@ import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
@@ -119,7 +119,7 @@ class ProviderLedger implements Comparison {
                     found.stream()
                             .map(it -> new Violation(it.orderId().value(), it.toString()))
                             .toList());
-        } catch (LedgerUnavailable e) {
+        } catch (LedgerUnavailableException e) {
             return Check.notRun(RULE, "could not be asked: " + e.getMessage());
         }
     }
@@ -129,7 +129,7 @@ class ProviderLedger implements Comparison {
     ///
     /// @param recheckTime the time budget for rechecking known discrepancies. They are checked in
     ///   random order, and any not reached are left unchanged
-    /// @throws LedgerUnavailable if the provider does not answer
+    /// @throws LedgerUnavailableException if the provider does not answer
     Collection<PaymentDifference> reconcile(Duration window, Duration recheckTime) {
         var now = clock.instant();
         var before = new ArrayList<>(differences.all());
@@ -155,7 +155,7 @@ class ProviderLedger implements Comparison {
     /// Compares the payments of one slice of time, and stores the differences.
     ///
     /// @return the end of the slice
-    /// @throws LedgerUnavailable if the provider does not answer
+    /// @throws LedgerUnavailableException if the provider does not answer
     Instant compareSlice(Instant from) {
         var until = from.plus(SLICE);
         differences.store(differences(from, until).values(), List.of(), clock.instant());
@@ -169,7 +169,7 @@ class ProviderLedger implements Comparison {
     /// Returns the differences among the payments that changed in this period, in this service or
     /// at the provider.
     ///
-    /// @throws LedgerUnavailable if the provider does not answer
+    /// @throws LedgerUnavailableException if the provider does not answer
     private Map<OrderId, PaymentDifference> differences(Instant from, Instant until) {
         Map<OrderId, PaymentDifference> found = new LinkedHashMap<>();
         for (var start = from; start.isBefore(until); start = start.plus(SLICE)) {
@@ -251,7 +251,7 @@ class ProviderLedger implements Comparison {
 
     /// Asks about the disputes that are not decided, in case the webhook of a decision was lost.
     ///
-    /// @throws LedgerUnavailable if the provider does not answer
+    /// @throws LedgerUnavailableException if the provider does not answer
     void updateDisputes() {
         for (var payment : payments.of(disputes.undecided()).values()) {
             find(payment.charge())
@@ -261,7 +261,7 @@ class ProviderLedger implements Comparison {
 
     /// Asks the provider about the money of an order, which this service need not know.
     ///
-    /// @throws LedgerUnavailable if the provider does not answer
+    /// @throws LedgerUnavailableException if the provider does not answer
     Optional<Intent> intentOf(OrderId order) {
         var reference = differences.of(order).map(PaymentDifference::reference).orElse(null);
         var payment = payments.find(order).orElse(null);
@@ -282,7 +282,7 @@ class ProviderLedger implements Comparison {
         return switch (provider.find(charge)) {
             case Intent intent -> Optional.of(intent);
             case NotKnown _ -> Optional.empty();
-            case Unknown(var reason) -> throw new LedgerUnavailable(reason);
+            case Unknown(var reason) -> throw new LedgerUnavailableException(reason);
         };
     }
 }

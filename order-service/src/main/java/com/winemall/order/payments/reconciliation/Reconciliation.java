@@ -1,6 +1,6 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
 import com.winemall.starter.database.dataloss.DataLoss;
 import java.time.Clock;
 import java.time.Duration;
@@ -55,7 +55,7 @@ public class Reconciliation {
         try {
             ledger.updateDisputes();
             reconcile(now);
-        } catch (LedgerUnavailable e) {
+        } catch (LedgerUnavailableException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMessage())
                     .log("payments not compared with the provider; retrying in an hour");
@@ -79,7 +79,7 @@ public class Reconciliation {
             for (var loss : lostPeriods.uncompared()) {
                 lostPeriods.claim(loss).ifPresent(from -> compare(loss, from));
             }
-        } catch (LedgerUnavailable e) {
+        } catch (LedgerUnavailableException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMessage())
                     .log("lost period not compared with the provider; continuing in a minute");

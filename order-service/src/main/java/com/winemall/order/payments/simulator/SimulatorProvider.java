@@ -185,7 +185,7 @@ class SimulatorProvider implements PaymentProvider {
                                         until,
                                         cursor == null ? "" : cursor));
         if (!reply.isDone()) {
-            throw new LedgerUnavailable(reply.code());
+            throw new LedgerUnavailableException(reply.code());
         }
         return new LedgerPage(
                 reply.body().path("content").valueStream().map(this::entry).toList(),

@@ -1,6 +1,6 @@
 package com.winemall.order.payments.stripe;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.Locale;
@@ -20,11 +20,11 @@ final class StripeAmounts {
 
     private StripeAmounts() {}
 
-    /// @throws InvalidSetting if the currency has a smaller unit than Stripe can charge, as MGA and
+    /// @throws InvalidSettingException if the currency has a smaller unit than Stripe can charge, as MGA and
     ///   the currencies with three decimals do
     static void requireChargeable(String currency) {
         if (!isChargeable(currency)) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.shop.currency",
                     "has a smaller unit than Stripe can charge",
                     "Sell in another currency, or by another payment provider");

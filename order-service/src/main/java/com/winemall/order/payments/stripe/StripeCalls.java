@@ -59,7 +59,7 @@ final class StripeCalls {
     PaymentIntent intent(Call<PaymentIntent> call) {
         try {
             return send(call);
-        } catch (Failure e) {
+        } catch (CallFailedException e) {
             if (e.getCause() instanceof StripeException refusal) {
                 var error = refusal.getStripeError();
                 if (error != null && error.getPaymentIntent() != null) {
@@ -70,13 +70,13 @@ final class StripeCalls {
         }
     }
 
-    /// @throws Failure if Stripe refused the call, or did not answer
+    /// @throws CallFailedException if Stripe refused the call, or did not answer
     <T> T send(Call<T> call) {
         try {
             return guard.call(() -> answer(call)).get();
         } catch (BulkheadFullException | CallNotPermittedException e) {
             var reason = e.getClass().getSimpleName();
-            throw new Failure(new NotDone(reason), reason, e);
+            throw new CallFailedException(new NotDone(reason), reason, e);
         }
     }
 
@@ -95,7 +95,7 @@ final class StripeCalls {
         }
     }
 
-    private Failure failure(StripeException e) {
+    private CallFailedException failure(StripeException e) {
         var reason = Objects.requireNonNullElse(e.getCode(), e.getClass().getSimpleName());
         var authorization =
                 switch (e) {
@@ -111,17 +111,17 @@ final class StripeCalls {
                     case IdempotencyException _ -> new Unknown(reason);
                     default -> new Declined(reason);
                 };
-        return new Failure(authorization, reason, e);
+        return new CallFailedException(authorization, reason, e);
     }
 
     /// A call that Stripe refused, or did not answer.
-    static final class Failure extends RuntimeException {
+    static final class CallFailedException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
         private final transient Authorization authorization;
 
-        Failure(Authorization authorization, String reason, Throwable cause) {
+        CallFailedException(Authorization authorization, String reason, Throwable cause) {
             super(reason, cause);
             this.authorization = authorization;
         }

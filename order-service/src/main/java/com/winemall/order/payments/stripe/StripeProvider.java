@@ -14,7 +14,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.Providers;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.secret.Secret;
@@ -53,7 +53,7 @@ class StripeProvider implements PaymentProvider {
     private final CurrentSettings merchant;
     private final Clock clock;
 
-    /// @throws InvalidSetting if a setting without a default is missing, or does not suit the shop
+    /// @throws InvalidSettingException if a setting without a default is missing, or does not suit the shop
     StripeProvider(
             StripeSettings settings,
             ShopUrl shop,
@@ -65,7 +65,7 @@ class StripeProvider implements PaymentProvider {
         this.merchant = merchant;
         this.clock = clock;
         this.shop =
-                InvalidSetting.require(
+                InvalidSettingException.require(
                         "winemall.shop.url", shop.url(), "Set it to https:// and the shop's host");
         this.publishableKey = require("publishable-key", settings.publishableKey());
         this.webhookSecret = require("webhook-secret", Secret.valueOf(settings.webhookSecret()));
@@ -83,7 +83,7 @@ class StripeProvider implements PaymentProvider {
 
     private static void requireMode(String setting, String key, PaymentMode mode) {
         if (key.contains("_test_") != mode.test()) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     SETTINGS + setting,
                     mode.test() ? "is a live key" : "is a test key",
                     "Use test keys with winemall.shop.trial=true, and live keys without it");
@@ -91,7 +91,7 @@ class StripeProvider implements PaymentProvider {
     }
 
     private static String require(String setting, @Nullable String value) {
-        return InvalidSetting.require(
+        return InvalidSettingException.require(
                 SETTINGS + setting, value, "Copy it from Stripe's dashboard, see docs/payments.md");
     }
 
@@ -125,7 +125,7 @@ class StripeProvider implements PaymentProvider {
             var earlier = charge.reference();
             return new Opened(
                     earlier != null && isKept(earlier, charge) ? earlier : create(charge));
-        } catch (StripeCalls.Failure e) {
+        } catch (StripeCalls.CallFailedException e) {
             return new NotDone(e.reason());
         }
     }
@@ -172,7 +172,7 @@ class StripeProvider implements PaymentProvider {
             return intent.getAmount() == amountOf(charge)
                     ? authorization(intent)
                     : new Rejected("another amount was paid");
-        } catch (StripeCalls.Failure e) {
+        } catch (StripeCalls.CallFailedException e) {
             return e.authorization();
         }
     }
@@ -214,7 +214,7 @@ class StripeProvider implements PaymentProvider {
                 case "canceled" -> new CaptureRefused("the authorisation has ended");
                 default -> new Unknown(intent.getStatus());
             };
-        } catch (StripeCalls.Failure e) {
+        } catch (StripeCalls.CallFailedException e) {
             return new Unknown(e.reason());
         }
     }
@@ -233,7 +233,7 @@ class StripeProvider implements PaymentProvider {
                 case "succeeded" -> new AlreadyCaptured();
                 default -> new Unknown(intent.getStatus());
             };
-        } catch (StripeCalls.Failure e) {
+        } catch (StripeCalls.CallFailedException e) {
             return e.isMissing() ? new Released() : new Unknown(e.reason());
         }
     }
@@ -254,7 +254,7 @@ class StripeProvider implements PaymentProvider {
         var key = key(charge.orderId() + "/refund/" + request.name());
         try {
             return StripeRecords.answer(calls.send(stripe -> stripe.refunds().create(params, key)));
-        } catch (StripeCalls.Failure e) {
+        } catch (StripeCalls.CallFailedException e) {
             if (!(e.authorization() instanceof Declined)) {
                 return new Unknown(e.reason());
             }
@@ -274,7 +274,7 @@ class StripeProvider implements PaymentProvider {
                     .flatMap(this::look)
                     .map(intent -> StripeRecords.intent(intent, disputesOf(intent)))
                     .orElseGet(NotKnown::new);
-        } catch (StripeCalls.Failure e) {
+        } catch (StripeCalls.CallFailedException e) {
             return new Unknown(e.reason());
         }
     }
@@ -290,7 +290,7 @@ class StripeProvider implements PaymentProvider {
                             .map(method -> method.getCard())
                             .map(card -> card.getFingerprint())
                             .orElse(null));
-        } catch (StripeCalls.Failure e) {
+        } catch (StripeCalls.CallFailedException e) {
             return new Unknown(e.reason());
         }
     }
@@ -314,7 +314,7 @@ class StripeProvider implements PaymentProvider {
                 PaymentIntentRetrieveParams.builder().addExpand("latest_charge.refunds").build();
         try {
             return Optional.of(calls.send(stripe -> stripe.paymentIntents().retrieve(id, params)));
-        } catch (StripeCalls.Failure e) {
+        } catch (StripeCalls.CallFailedException e) {
             if (e.isMissing()) {
                 return Optional.empty();
             }
@@ -349,8 +349,8 @@ class StripeProvider implements PaymentProvider {
                             .toList();
             return new LedgerPage(
                     entries, events.getHasMore() ? events.getData().getLast().getId() : null);
-        } catch (StripeCalls.Failure e) {
-            throw new LedgerUnavailable(e.reason(), e.isKeyRefused());
+        } catch (StripeCalls.CallFailedException e) {
+            throw new LedgerUnavailableException(e.reason(), e.isKeyRefused());
         }
     }
 
@@ -366,7 +366,7 @@ class StripeProvider implements PaymentProvider {
                                     intent.getMetadata().getOrDefault(StripeEvents.ORDER, "")))
                     .<Notice>map(order -> new About(order, null))
                     .orElseGet(Irrelevant::new);
-        } catch (StripeCalls.Failure e) {
+        } catch (StripeCalls.CallFailedException e) {
             return new Unknown(e.reason());
         }
     }

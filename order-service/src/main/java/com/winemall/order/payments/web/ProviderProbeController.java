@@ -1,7 +1,7 @@
 package com.winemall.order.payments.web;
 
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
 import com.winemall.settings.ProviderStatus;
 import com.winemall.settings.ProviderStatus.State;
 import com.winemall.settings.Providers;
@@ -49,7 +49,7 @@ class ProviderProbeController {
         try {
             provider.ledger(now.minus(PERIOD), now, null);
             return new ProviderStatus(name, State.WORKS, null);
-        } catch (LedgerUnavailable e) {
+        } catch (LedgerUnavailableException e) {
             return new ProviderStatus(
                     name, e.isKeyRefused() ? State.KEY_REFUSED : State.NO_ANSWER, e.getMessage());
         }

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.drand;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -24,7 +24,7 @@ record BeaconSettings(
 
     BeaconSettings {
         if (relays.isEmpty() || !relays.stream().allMatch(it -> it.matches("https?://\\S+"))) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.beacon.relays",
                     "is not a list of URLs",
                     "Name at least one relay, such as https://api.drand.sh");
@@ -50,7 +50,7 @@ record BeaconSettings(
             if (!hash.matches("[0-9a-f]{64}")
                     || !publicKey.matches("[0-9a-f]{192}")
                     || period < 1) {
-                throw new InvalidSetting(
+                throw new InvalidSettingException(
                         "winemall.beacon.chain",
                         "is not a chain with the scheme " + DrandBeacon.SCHEME,
                         "Copy its hash, public key, genesis time and period from its /info");

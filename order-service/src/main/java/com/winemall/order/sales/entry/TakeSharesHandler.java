@@ -55,7 +55,7 @@ public class TakeSharesHandler implements CommitOwner {
 
     /// Waits for the commit, and returns one result for each entry.
     ///
-    /// @throws GroupCommit.Overloaded if too many are waiting; nothing was changed
+    /// @throws GroupCommit.OverloadedException if too many are waiting; nothing was changed
     public List<AllocationOrderResult> handleAll(List<EnterSale> entries) {
         return commits.commit(entries);
     }

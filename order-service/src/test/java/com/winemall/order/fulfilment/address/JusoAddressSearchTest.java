@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.order.fulfilment.address.AddressSearch.Answer;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
 import java.time.Duration;
@@ -84,7 +84,7 @@ class JusoAddressSearchTest {
                         AddressSearchSettings.Provider.JUSO, juso.url(), null, PATIENT);
 
         assertThatThrownBy(() -> new JusoAddressSearch(settings))
-                .isInstanceOf(InvalidSetting.class);
+                .isInstanceOf(InvalidSettingException.class);
     }
 
     private AddressSearch search(Duration timeLimit) {

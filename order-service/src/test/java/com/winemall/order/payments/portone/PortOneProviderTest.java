@@ -37,7 +37,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Released;
 import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
 import com.winemall.test.TestClock;
@@ -184,7 +184,7 @@ class PortOneProviderTest {
 
         assertThatThrownBy(() -> provider.ledger(Instant.EPOCH, Instant.EPOCH, null))
                 .isInstanceOfSatisfying(
-                        PaymentProvider.LedgerUnavailable.class,
+                        PaymentProvider.LedgerUnavailableException.class,
                         e -> assertThat(e.isKeyRefused()).isEqualTo(isKeyRefused));
     }
 
@@ -411,7 +411,7 @@ class PortOneProviderTest {
     @ValueSource(strings = {"", " "})
     void without_its_settings_there_are_no_payments(String storeId) {
         assertThatThrownBy(() -> provider(storeId, PATIENT))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.payments.portone.store-id is not set");
     }
 

@@ -19,7 +19,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
 import com.winemall.order.orders.core.provider.PaymentProvider.LedgerPage;
-import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailableException;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
@@ -278,7 +278,7 @@ class SimulatorProviderTest {
         assertThat(simulator.requests().getFirst().query())
                 .isEqualTo("from=2026-12-01T00:00:00Z&until=2026-12-01T00:10:00Z&cursor=");
         assertThatThrownBy(() -> provider.ledger(from, from, "a b"))
-                .isInstanceOf(LedgerUnavailable.class);
+                .isInstanceOf(LedgerUnavailableException.class);
     }
 
     @Test

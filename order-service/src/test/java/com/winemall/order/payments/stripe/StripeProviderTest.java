@@ -34,7 +34,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.TestGuard;
 import com.winemall.settings.InitialSettings;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.ScriptedServer;
@@ -176,7 +176,7 @@ class StripeProviderTest {
 
         assertThatThrownBy(() -> provider.ledger(Instant.EPOCH, Instant.EPOCH, null))
                 .isInstanceOfSatisfying(
-                        PaymentProvider.LedgerUnavailable.class,
+                        PaymentProvider.LedgerUnavailableException.class,
                         e -> assertThat(e.isKeyRefused()).isEqualTo(isKeyRefused));
     }
 
@@ -453,7 +453,7 @@ class StripeProviderTest {
     @Test
     void without_its_settings_there_are_no_payments() {
         assertThatThrownBy(() -> provider(null, PATIENT))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessage("winemall.payments.stripe.publishable-key is not set");
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.order.sales.core.sale.Beacon;
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -92,7 +92,7 @@ class DrandBeaconTest {
     @CsvSource({"relays,api.drand.sh", "chain.hash,52db", "chain.public-key,83", "chain.period,0"})
     void a_wrong_setting_stops_the_start(String setting, String value) {
         assertThatThrownBy(() -> beacon(setting, value))
-                .hasRootCauseInstanceOf(InvalidSetting.class);
+                .hasRootCauseInstanceOf(InvalidSettingException.class);
     }
 
     private static Optional<Beacon.Value> findAt(String relays) {

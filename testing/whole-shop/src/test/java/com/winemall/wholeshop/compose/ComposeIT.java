@@ -12,7 +12,7 @@ import com.winemall.local.client.Mailbox;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.Offers;
 import com.winemall.local.client.SignUps;
-import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.demo.OrderDemo;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -235,6 +235,6 @@ class ComposeIT {
         return await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptionsMatching(
-                        e -> e instanceof UnexpectedAnswer || e instanceof UncheckedIOException);
+                        e -> e instanceof UnexpectedResponseException || e instanceof UncheckedIOException);
     }
 }

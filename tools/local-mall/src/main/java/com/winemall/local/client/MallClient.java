@@ -218,14 +218,14 @@ public final class MallClient {
     /// @param request method and address, for error messages
     public record Answer(String request, int status, JsonNode body) {
 
-        /// @throws UnexpectedAnswer if the status is another one
+        /// @throws UnexpectedResponseException if the status is another one
         public Answer expect(int... statuses) {
             for (int expected : statuses) {
                 if (status == expected) {
                     return this;
                 }
             }
-            throw new UnexpectedAnswer(this);
+            throw new UnexpectedResponseException(this);
         }
 
         /// Tells whether this is a problem answer with this code, such as `SOLD_OUT`.

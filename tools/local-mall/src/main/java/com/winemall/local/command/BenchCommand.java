@@ -135,15 +135,15 @@ public final class BenchCommand implements Callable<Integer> {
 
     private boolean crowd(Context context, Sale.Kind kind) {
         if (pages < PAGES_MIN || pages > PAGES_MAX || lead < LEAD_MIN) {
-            throw new Failure(
+            throw new CommandFailedException(
                     "--pages must be between %d and %d, and --lead must be at least %d"
                             .formatted(PAGES_MIN, PAGES_MAX, LEAD_MIN));
         }
         if (wines < 1) {
-            throw new Failure("--wines must be at least 1");
+            throw new CommandFailedException("--wines must be at least 1");
         }
         if (refreshes < 0 || passwords < 0 || refreshes > 100 - passwords) {
-            throw new Failure(
+            throw new CommandFailedException(
                     "--refreshes and --passwords must be percentages that total at most 100");
         }
         var visitors = new Visitors(pages, Duration.ofSeconds(lead), refreshes, passwords);

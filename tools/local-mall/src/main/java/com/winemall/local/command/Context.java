@@ -26,7 +26,7 @@ record Context(MallHome home, Settings settings, Parts parts) {
     Part part(String name) {
         return parts.find(name)
                 .orElseThrow(() ->
-                        new Failure(
+                        new CommandFailedException(
                                 "Unknown process "
                                         + name
                                         + "; choose from "
@@ -42,20 +42,20 @@ record Context(MallHome home, Settings settings, Parts parts) {
 
     void refuseUnlessOpen() {
         if (!part("gateway").isReady()) {
-            throw new Failure("The mall is not running; start it with ./mall up");
+            throw new CommandFailedException("The mall is not running; start it with ./mall up");
         }
     }
 
     void refuseUnlessScalable(String service) {
         if (service.equals("gateway")) {
-            throw new Failure("The gateway cannot be scaled or replaced: it has no load balancer");
+            throw new CommandFailedException("The gateway cannot be scaled or replaced: it has no load balancer");
         }
         if (!parts.areSeparate()) {
-            throw new Failure(
+            throw new CommandFailedException(
                     "The services run in one process; use ./mall up --separate for one process per service");
         }
         if (!Parts.scalable().contains(service)) {
-            throw new Failure(
+            throw new CommandFailedException(
                     "Unknown service "
                             + service
                             + "; choose from "

@@ -248,7 +248,7 @@ public final class DemoCommand implements Callable<Integer> {
                             + "Node.js.")
     int ballot() throws InterruptedException, IOException, SQLException {
         if (!VerifyBallotScript.canRun()) {
-            throw new Failure(
+            throw new CommandFailedException(
                     "The ballot verifier requires Node.js 20 or newer. Install it first.");
         }
         var context = Context.current();
@@ -289,7 +289,7 @@ public final class DemoCommand implements Callable<Integer> {
                         .flatMap(service -> parts.instances(service).stream().skip(1))
                         .toList();
         if (further.isEmpty() || rounds < SoakDemo.ROUNDS_MIN || !JvmUsage.isAvailable()) {
-            throw new Failure(
+            throw new CommandFailedException(
                     "This demo needs Linux, at least %d rounds, and ./mall up --instances 2"
                             .formatted(SoakDemo.ROUNDS_MIN));
         }

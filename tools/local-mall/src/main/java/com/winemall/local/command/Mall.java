@@ -69,12 +69,12 @@ public final class Mall {
         System.exit(commandLine.execute(arguments));
     }
 
-    /// Prints a [Failure], which the user can solve, as one line; anything else is a defect and
+    /// Prints a [CommandFailedException], which the user can solve, as one line; anything else is a defect and
     /// gets its stack trace.
     private static int failed(
             Exception failure, CommandLine commandLine, CommandLine.ParseResult parsed)
             throws Exception {
-        if (failure instanceof Failure) {
+        if (failure instanceof CommandFailedException) {
             commandLine.getErr().println(failure.getMessage());
             return CommandLine.ExitCode.SOFTWARE;
         }
@@ -140,7 +140,7 @@ public final class Mall {
         var context = Context.current();
         var log = context.home().log(context.part(name).name());
         if (Files.notExists(log)) {
-            throw new Failure(name + " has no log output yet");
+            throw new CommandFailedException(name + " has no log output yet");
         }
         try (var counted = Files.lines(log);
                 var all = Files.lines(log)) {
@@ -153,7 +153,7 @@ public final class Mall {
         var context = Context.current();
         var part = context.part(name);
         if (!part.isRunning()) {
-            throw new Failure(name + " is not running");
+            throw new CommandFailedException(name + " is not running");
         }
         var sameProcess = context.sameProcess(part).stream().map(Part::name).toList();
         part.kill();
@@ -183,7 +183,7 @@ public final class Mall {
         var context = Context.current();
         context.refuseUnlessScalable(service);
         if (count < 1 || count > Parts.INSTANCES_MAX) {
-            throw new Failure(
+            throw new CommandFailedException(
                     "A service must have 1 to " + Parts.INSTANCES_MAX + " instances, not " + count);
         }
         context.refuseUnlessOpen();
@@ -201,7 +201,7 @@ public final class Mall {
         context.refuseUnlessScalable(service);
         context.refuseUnlessOpen();
         if (context.parts().instances(service).stream().noneMatch(Part::isRunning)) {
-            throw new Failure(service + " is not running; start it with ./mall start " + service);
+            throw new CommandFailedException(service + " is not running; start it with ./mall start " + service);
         }
         new Scaling(context.home(), context.parts(), out()).roll(service);
         out().println(service + " was replaced");
@@ -213,7 +213,7 @@ public final class Mall {
                             + ".winemall/customers.json.")
     void customers(@Parameters(paramLabel = "N") int count) {
         if (count < 1 || count > CUSTOMERS_MAX) {
-            throw new Failure("N must be between 1 and " + CUSTOMERS_MAX);
+            throw new CommandFailedException("N must be between 1 and " + CUSTOMERS_MAX);
         }
         var context = Context.current();
         var customers = Customers.make(count, context.adminToken());

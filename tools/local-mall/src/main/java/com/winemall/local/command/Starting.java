@@ -1,6 +1,6 @@
 package com.winemall.local.command;
 
-import com.winemall.embedded.RedisNotInstalled;
+import com.winemall.embedded.RedisNotInstalledException;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Probe;
@@ -49,14 +49,14 @@ public final class Starting {
     /// Starts parts in this order but gateways last, as many at once as the machine has cores, and
     /// returns when all are ready.
     ///
-    /// @throws Failure if a port is taken, or a part ends or stands still
+    /// @throws CommandFailedException if a port is taken, or a part ends or stands still
     public void start(List<Part> parts) {
         begin(parts).await();
     }
 
     /// Starts parts as [#start] does, and returns at once.
     ///
-    /// @throws Failure if a port is taken
+    /// @throws CommandFailedException if a port is taken
     Started begin(List<Part> parts) {
         refuseTakenPorts(parts);
         Map<Part, CompletableFuture<Void>> ready = new LinkedHashMap<>();
@@ -99,14 +99,14 @@ public final class Starting {
         var nextReport = BETWEEN_REPORTS;
         while (!part.isReady()) {
             if (!part.isRunning()) {
-                throw new Failure(
+                throw new CommandFailedException(
                         part.program()
                                 + " exited during startup; see "
                                 + home.log(part.program())
                                 + log.explanation());
             }
             if (part.hasFailed()) {
-                throw new Failure(
+                throw new CommandFailedException(
                         part.name()
                                 + " failed to start; see "
                                 + home.log(part.name())
@@ -126,11 +126,11 @@ public final class Starting {
         }
     }
 
-    /// @throws Failure if the part stands still
+    /// @throws CommandFailedException if the part stands still
     private void report(Part part, Duration waited, Progress progress) {
         var cpu = cpuOf(part);
         if (progress.standsStill(waited, cpu)) {
-            throw new Failure(
+            throw new CommandFailedException(
                     "%s has made no progress for %d minutes; see %s"
                             .formatted(
                                     part.name(),
@@ -149,24 +149,24 @@ public final class Starting {
 
     /// Starts a part without waiting until it is ready.
     ///
-    /// @throws Failure if it cannot be started, or after [#cancel]
+    /// @throws CommandFailedException if it cannot be started, or after [#cancel]
     void launch(Part part) {
         starts.readLock().lock();
         try {
             if (canceled) {
-                throw new Failure(part.name() + " was not started");
+                throw new CommandFailedException(part.name() + " was not started");
             }
             part.start();
-        } catch (RedisNotInstalled e) {
-            throw new Failure(Objects.requireNonNull(e.getMessage()));
+        } catch (RedisNotInstalledException e) {
+            throw new CommandFailedException(Objects.requireNonNull(e.getMessage()));
         } catch (UncheckedIOException e) {
-            throw new Failure(e.getMessage() + ": " + e.getCause());
+            throw new CommandFailedException(e.getMessage() + ": " + e.getCause());
         } finally {
             starts.readLock().unlock();
         }
     }
 
-    /// @throws Failure if another program listens on the port of a part that does not run
+    /// @throws CommandFailedException if another program listens on the port of a part that does not run
     static void refuseTakenPorts(List<Part> parts) {
         List<String> problems = new ArrayList<>();
         for (var part : parts.stream().filter(it -> !it.isRunning()).toList()) {
@@ -181,7 +181,7 @@ public final class Starting {
             }
         }
         if (!problems.isEmpty()) {
-            throw new Failure(String.join("\n", problems));
+            throw new CommandFailedException(String.join("\n", problems));
         }
     }
 
@@ -195,12 +195,12 @@ public final class Starting {
 
         /// Returns when these parts are ready.
         ///
-        /// @throws Failure that lists each part that ended, failed or stood still
+        /// @throws CommandFailedException that lists each part that ended, failed or stood still
         void await(List<Part> parts) {
             var failures =
                     parts.stream().map(this::failure).flatMap(Optional::stream).distinct().toList();
             if (!failures.isEmpty()) {
-                throw new Failure(String.join("\n", failures));
+                throw new CommandFailedException(String.join("\n", failures));
             }
         }
 
@@ -209,7 +209,7 @@ public final class Starting {
                 Objects.requireNonNull(ready.get(part), part.name()).join();
                 return Optional.empty();
             } catch (CompletionException e) {
-                if (e.getCause() instanceof Failure failure) {
+                if (e.getCause() instanceof CommandFailedException failure) {
                     return Optional.of(Objects.requireNonNull(failure.getMessage()));
                 }
                 throw e;

@@ -4,7 +4,7 @@ import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
 import com.winemall.local.client.Addresses;
-import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;
 import com.winemall.local.parts.Settings;
@@ -149,16 +149,16 @@ public final class UpCommand implements Runnable {
 
     private Settings settings() {
         if (!List.of("wide", "production").contains(limits)) {
-            throw new Failure("--limits must be wide or production, not " + limits);
+            throw new CommandFailedException("--limits must be wide or production, not " + limits);
         }
         if (!List.of("OFF", "ORDER", "ACCESS").contains(adultCheck)) {
-            throw new Failure("--adult-check must be OFF, ORDER or ACCESS, not " + adultCheck);
+            throw new CommandFailedException("--adult-check must be OFF, ORDER or ACCESS, not " + adultCheck);
         }
         if (port < 1 || port > 65_535) {
-            throw new Failure("--port must be between 1 and 65535, not " + port);
+            throw new CommandFailedException("--port must be between 1 and 65535, not " + port);
         }
         if (!paymentWindow.isPositive() || !reservationWindow.isPositive()) {
-            throw new Failure("--payment-window and --reservation-window must be positive");
+            throw new CommandFailedException("--payment-window and --reservation-window must be positive");
         }
         return new Settings(
                 port,
@@ -172,7 +172,7 @@ public final class UpCommand implements Runnable {
 
     private Map<String, Integer> scale() {
         if (instances < 1 || instances > Parts.INSTANCES_MAX) {
-            throw new Failure(
+            throw new CommandFailedException(
                     "--instances must be between 1 and %d, not %d"
                             .formatted(Parts.INSTANCES_MAX, instances));
         }
@@ -208,8 +208,8 @@ public final class UpCommand implements Runnable {
             threads.execute(() -> addOrders(new SampleOrders(context.mall(), shop::wineId), out));
             shop.fill();
             Files.createFile(done);
-        } catch (UnexpectedAnswer | UncheckedIOException | IOException e) {
-            throw new Failure("Could not load all sample wines: " + e.getMessage());
+        } catch (UnexpectedResponseException | UncheckedIOException | IOException e) {
+            throw new CommandFailedException("Could not load all sample wines: " + e.getMessage());
         }
     }
 
@@ -221,7 +221,7 @@ public final class UpCommand implements Runnable {
             if (provider.equalsIgnoreCase("SIMULATOR") && orders.place()) {
                 out.println("  sample orders placed, one of them with a coupon that fails");
             }
-        } catch (UnexpectedAnswer | UncheckedIOException e) {
+        } catch (UnexpectedResponseException | UncheckedIOException e) {
             out.println("  could not place all sample orders: " + e.getMessage());
         }
     }

@@ -2,7 +2,7 @@ package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.client.UnexpectedResponseException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -165,7 +165,7 @@ final class Crowd {
         try {
             orders.put(customer, Order.of(call.apply(customer)));
             return true;
-        } catch (UnexpectedAnswer | UncheckedIOException e) {
+        } catch (UnexpectedResponseException | UncheckedIOException e) {
             out.println("  " + e.getMessage());
             return false;
         }

@@ -7,7 +7,7 @@ import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.Offers;
 import com.winemall.local.client.OrderRequest;
-import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.client.UnexpectedResponseException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -110,7 +110,7 @@ final class Experiment {
             settle(open);
             open.add(place(customer, OrderRequest.of(visit().wine(), 1)));
             count(PurchaseResult.WAITING, 1);
-        } catch (UnexpectedAnswer | UncheckedIOException _) {
+        } catch (UnexpectedResponseException | UncheckedIOException _) {
             count(PurchaseResult.FAILED, 1);
         }
     }
@@ -171,7 +171,7 @@ final class Experiment {
                             .map(check -> check.get("name").asString())
                             .collect(toSet());
             rules.add(failing, faults.areAllReady(), clock.instant());
-        } catch (UnexpectedAnswer | UncheckedIOException _) {
+        } catch (UnexpectedResponseException | UncheckedIOException _) {
             // The audit is down itself. The panel shows when the last one was.
         }
     }

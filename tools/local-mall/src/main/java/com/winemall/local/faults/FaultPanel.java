@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.joining;
 import com.sun.net.httpserver.HttpExchange;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.parts.LocalBar;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Settings;
@@ -96,7 +96,7 @@ final class FaultPanel {
     private PanelResponse responseOrFailure(HttpExchange exchange) {
         try {
             return response(exchange);
-        } catch (UncheckedIOException | UnexpectedAnswer | IllegalStateException e) {
+        } catch (UncheckedIOException | UnexpectedResponseException | IllegalStateException e) {
             return PanelResponse.text(503, Objects.toString(e.getMessage()));
         }
     }

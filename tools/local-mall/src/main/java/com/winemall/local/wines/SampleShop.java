@@ -1,7 +1,7 @@
 package com.winemall.local.wines;
 
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.UnexpectedAnswer;
+import com.winemall.local.client.UnexpectedResponseException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -62,7 +62,7 @@ public final class SampleShop {
         this.out = out;
     }
 
-    /// @throws UnexpectedAnswer if the shop refuses a request, or stays too busy for it
+    /// @throws UnexpectedResponseException if the shop refuses a request, or stays too busy for it
     public void fill() {
         var ids =
                 SampleWine.all().stream()

@@ -41,7 +41,7 @@ class StartingTest {
                         List.of(new FakePart("one", true), good, new FakePart("other", true)));
 
         assertThatThrownBy(started::await)
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(CommandFailedException.class)
                 .hasMessageContainingAll("one failed to start", "other failed to start")
                 .hasMessageNotContaining("good");
 
@@ -79,7 +79,7 @@ class StartingTest {
             gateway.ports = List.of(other.getLocalPort());
 
             assertThatThrownBy(() -> starting.start(List.of(new FakePart("good", false), gateway)))
-                    .isInstanceOf(Failure.class)
+                    .isInstanceOf(CommandFailedException.class)
                     .hasMessageContainingAll("port " + other.getLocalPort(), "gateway", "--port");
             assertThat(launched).isEmpty();
         }

@@ -1,6 +1,6 @@
 package com.winemall.simulators.payments;
 
-import com.winemall.simulators.web.InvalidParameter;
+import com.winemall.simulators.web.InvalidParameterException;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -20,13 +20,13 @@ class BankController {
 
     @PutMapping("/payment-intents/{id}/last-refund")
     PaymentIntent endRefund(@PathVariable String id, @RequestBody RefundChange body) {
-        InvalidParameter.unless(body.status() != null, "status", "is missing");
+        InvalidParameterException.unless(body.status() != null, "status", "is missing");
         return reported(payments.change(id, (intent, now) -> intent.endRefund(body.status(), now)));
     }
 
     @PutMapping("/payment-intents/{id}/dispute")
     PaymentIntent dispute(@PathVariable String id, @RequestBody DisputeChange body) {
-        InvalidParameter.unless(body.status() != null, "status", "is missing");
+        InvalidParameterException.unless(body.status() != null, "status", "is missing");
         return reported(payments.change(id, (intent, now) -> intent.dispute(body.status(), now)));
     }
 

@@ -1,6 +1,6 @@
 package com.winemall.simulators.payments;
 
-import com.winemall.simulators.web.InvalidParameter;
+import com.winemall.simulators.web.InvalidParameterException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +66,7 @@ record CheckoutSession(
         Wanted {
             PaymentIntent.checkId("orderId", orderId);
             MoneyMovement.checkAmount(amount);
-            InvalidParameter.unless(
+            InvalidParameterException.unless(
                     returnTo != null
                             && returnTo.toString().matches("https?://[^?#]+")
                             && returnTo.getHost() != null,

@@ -1,6 +1,6 @@
 package com.winemall.simulators.payments;
 
-import com.winemall.simulators.web.InvalidParameter;
+import com.winemall.simulators.web.InvalidParameterException;
 import org.jspecify.annotations.Nullable;
 
 /// A request to move the money of a payment intent: the bodies of the four calls.
@@ -18,8 +18,8 @@ sealed interface MoneyMovement {
 
         public Authorize {
             checkAmount(amount);
-            InvalidParameter.unless(attempt >= 1, "attempt", "must be 1 or more");
-            InvalidParameter.unless(
+            InvalidParameterException.unless(attempt >= 1, "attempt", "must be 1 or more");
+            InvalidParameterException.unless(
                     token != null && !token.isBlank() && token.length() <= TOKEN_LENGTH_MAX,
                     "token",
                     "must have from 1 to " + TOKEN_LENGTH_MAX + " characters");
@@ -63,7 +63,7 @@ sealed interface MoneyMovement {
     }
 
     static void checkAmount(long amount) {
-        InvalidParameter.unless(
+        InvalidParameterException.unless(
                 amount >= 1 && amount <= AMOUNT_MAX, "amount", "must be from 1 to " + AMOUNT_MAX);
     }
 }

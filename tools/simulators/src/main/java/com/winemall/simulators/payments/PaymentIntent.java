@@ -2,7 +2,7 @@ package com.winemall.simulators.payments;
 
 import static java.util.Objects.requireNonNull;
 
-import com.winemall.simulators.web.InvalidParameter;
+import com.winemall.simulators.web.InvalidParameterException;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -65,7 +65,7 @@ record PaymentIntent(
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
     static void checkId(String field, String id) {
-        InvalidParameter.unless(id != null && ID.matcher(id).matches(), field, "must match " + ID);
+        InvalidParameterException.unless(id != null && ID.matcher(id).matches(), field, "must match " + ID);
     }
 
     PaymentIntent {

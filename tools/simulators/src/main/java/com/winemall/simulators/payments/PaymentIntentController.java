@@ -4,9 +4,9 @@ import com.winemall.simulators.web.Behaviour;
 import com.winemall.simulators.web.ConnectionValve;
 import com.winemall.simulators.web.Delays;
 import com.winemall.simulators.web.IdempotencyKeys;
-import com.winemall.simulators.web.InvalidParameter;
+import com.winemall.simulators.web.InvalidParameterException;
 import com.winemall.simulators.web.Problems;
-import com.winemall.simulators.web.SimulatedFailure;
+import com.winemall.simulators.web.SimulatedFailureException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ class PaymentIntentController {
         behaviour.apply();
         var card = Card.of(movement.token());
         if (card == Card.UNAVAILABLE && !payments.isAnswered(key)) {
-            throw new SimulatedFailure(HttpStatus.SERVICE_UNAVAILABLE);
+            throw new SimulatedFailureException(HttpStatus.SERVICE_UNAVAILABLE);
         }
         if (card == Card.SLOW && !payments.isAnswered(key)) {
             delays.await(SLOW);
@@ -99,7 +99,7 @@ class PaymentIntentController {
     List<PaymentIntent> intents(
             @RequestParam(defaultValue = "") String after,
             @RequestParam(defaultValue = "" + PAGE_MAX) int limit) {
-        InvalidParameter.unless(
+        InvalidParameterException.unless(
                 limit >= 1 && limit <= PAGE_MAX, "limit", "must be from 1 to " + PAGE_MAX);
         return payments.intents(after, limit);
     }

@@ -2,7 +2,7 @@ package com.winemall.simulators.ses;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.simulators.web.InvalidParameter;
+import com.winemall.simulators.web.InvalidParameterException;
 import com.winemall.simulators.web.Problems;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -79,7 +79,7 @@ class MailboxController {
     }
 
     private static void check(String parameter, int value, int min) {
-        InvalidParameter.unless(
+        InvalidParameterException.unless(
                 value >= min && value <= EmailRepository.EMAILS_MAX,
                 parameter,
                 "must be from " + min + " to " + EmailRepository.EMAILS_MAX);

@@ -49,7 +49,7 @@ record MimeEmail(
         "Content-Transfer-Encoding"
     };
 
-    /// @throws BadRequest if it is not in MIME format
+    /// @throws BadRequestException if it is not in MIME format
     static MimeEmail parse(byte[] source) {
         try {
             var utf8 = new Properties();
@@ -65,7 +65,7 @@ record MimeEmail(
                     headers(message),
                     attachments(message, 0));
         } catch (MessagingException | IOException e) {
-            throw new BadRequest("The raw email cannot be read: " + e.getMessage());
+            throw new BadRequestException("The raw email cannot be read: " + e.getMessage());
         }
     }
 

@@ -16,17 +16,17 @@ record SendEmailRequest(JsonNode body) {
 
     private static final int RECIPIENTS_MAX = 50;
 
-    /// @throws BadRequest where SES refuses the email, too
+    /// @throws BadRequestException where SES refuses the email, too
     ReceivedEmail email(Instant at) {
         var simple = body.at("/Content/Simple");
         var raw = body.at("/Content/Raw");
         if (simple.isObject() == raw.isObject()) {
-            throw new BadRequest("Content must be either Simple or Raw");
+            throw new BadRequestException("Content must be either Simple or Raw");
         }
         var content = simple.isObject() ? simple(simple) : raw(raw);
         var recipients = body.path("Destination").isObject() ? destination() : content.recipients();
         if (recipients.isEmpty() || recipients.size() > RECIPIENTS_MAX) {
-            throw new BadRequest("An email has from 1 to " + RECIPIENTS_MAX + " recipients");
+            throw new BadRequestException("An email has from 1 to " + RECIPIENTS_MAX + " recipients");
         }
         var from = body.path("FromEmailAddress").asString(String.join(",", content.from()));
         return new ReceivedEmail(
@@ -47,7 +47,7 @@ record SendEmailRequest(JsonNode body) {
         var text = simple.at("/Body/Text/Data");
         var html = simple.at("/Body/Html/Data");
         if (!subject.isString() || !(text.isString() || html.isString())) {
-            throw new BadRequest("Subject and Body are required");
+            throw new BadRequestException("Subject and Body are required");
         }
         return new MimeEmail(
                 List.of(),
@@ -64,7 +64,7 @@ record SendEmailRequest(JsonNode body) {
 
     private static Attachment attachment(JsonNode file) {
         if (!file.path("FileName").isString() || !file.path("RawContent").isString()) {
-            throw new BadRequest("An attachment needs FileName and RawContent");
+            throw new BadRequestException("An attachment needs FileName and RawContent");
         }
         return new Attachment(
                 file.path("FileName").asString(),
@@ -81,7 +81,7 @@ record SendEmailRequest(JsonNode body) {
         try {
             return Base64.getDecoder().decode(holder.path(field).asString(""));
         } catch (IllegalArgumentException _) {
-            throw new BadRequest(field + " is not base64");
+            throw new BadRequestException(field + " is not base64");
         }
     }
 
@@ -106,7 +106,7 @@ record SendEmailRequest(JsonNode body) {
             address.validate();
             return address.getAddress();
         } catch (AddressException e) {
-            throw new BadRequest(String.valueOf(e.getMessage()));
+            throw new BadRequestException(String.valueOf(e.getMessage()));
         }
     }
 }

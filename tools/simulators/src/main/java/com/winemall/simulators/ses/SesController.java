@@ -1,7 +1,7 @@
 package com.winemall.simulators.ses;
 
 import com.winemall.simulators.web.Behaviour;
-import com.winemall.simulators.web.SimulatedFailure;
+import com.winemall.simulators.web.SimulatedFailureException;
 import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
@@ -42,7 +42,7 @@ class SesController {
     }
 
     @ExceptionHandler
-    ResponseEntity<Map<String, String>> refused(BadRequest e) {
+    ResponseEntity<Map<String, String>> refused(BadRequestException e) {
         return error(HttpStatus.BAD_REQUEST, "BadRequestException", String.valueOf(e.getMessage()));
     }
 
@@ -57,7 +57,7 @@ class SesController {
     }
 
     @ExceptionHandler
-    ResponseEntity<Map<String, String>> failed(SimulatedFailure e) {
+    ResponseEntity<Map<String, String>> failed(SimulatedFailureException e) {
         return switch (e.getStatusCode().value()) {
             case 429 ->
                     error(

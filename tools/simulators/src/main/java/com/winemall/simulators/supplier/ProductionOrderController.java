@@ -2,7 +2,7 @@ package com.winemall.simulators.supplier;
 
 import com.winemall.simulators.web.Behaviour;
 import com.winemall.simulators.web.IdempotencyKeys;
-import com.winemall.simulators.web.InvalidParameter;
+import com.winemall.simulators.web.InvalidParameterException;
 import com.winemall.simulators.web.Problems;
 import com.winemall.simulators.web.SettingsChange;
 import java.net.URI;
@@ -49,12 +49,12 @@ class ProductionOrderController {
         private static final int REFERENCE_LENGTH_MAX = 255;
 
         OrderRequest {
-            InvalidParameter.unless(productId != null, "productId", "is missing");
-            InvalidParameter.unless(
+            InvalidParameterException.unless(productId != null, "productId", "is missing");
+            InvalidParameterException.unless(
                     quantity >= 1 && quantity <= QUANTITY_MAX,
                     "quantity",
                     "must be from 1 to " + QUANTITY_MAX);
-            InvalidParameter.unless(
+            InvalidParameterException.unless(
                     reference == null || reference.length() <= REFERENCE_LENGTH_MAX,
                     "reference",
                     "must not be longer than " + REFERENCE_LENGTH_MAX + " characters");

@@ -1,6 +1,6 @@
 package com.winemall.simulators.supplier;
 
-import com.winemall.simulators.web.InvalidParameter;
+import com.winemall.simulators.web.InvalidParameterException;
 import java.time.Duration;
 
 /// @param time the production time per delivery
@@ -15,11 +15,11 @@ record ProductionSettings(Duration time, int parts, boolean twice) {
             new ProductionSettings(Duration.ofSeconds(2), 1, false);
 
     ProductionSettings {
-        InvalidParameter.unless(
+        InvalidParameterException.unless(
                 !time.isNegative() && time.compareTo(TIME_MAX) <= 0,
                 "time",
                 "must be from PT0S to " + TIME_MAX);
-        InvalidParameter.unless(
+        InvalidParameterException.unless(
                 parts >= 1 && parts <= PARTS_MAX, "parts", "must be from 1 to " + PARTS_MAX);
     }
 }

@@ -20,18 +20,18 @@ public class Behaviour {
 
     /// Called for each request before it has any effect.
     ///
-    /// @throws SimulatedFailure if the request has to fail
+    /// @throws SimulatedFailureException if the request has to fail
     public void apply() {
         var now = next();
         if (now.down()) {
-            throw new SimulatedFailure(HttpStatus.SERVICE_UNAVAILABLE);
+            throw new SimulatedFailureException(HttpStatus.SERVICE_UNAVAILABLE);
         }
         if (now.throttle()) {
-            throw new SimulatedFailure(HttpStatus.TOO_MANY_REQUESTS);
+            throw new SimulatedFailureException(HttpStatus.TOO_MANY_REQUESTS);
         }
         delays.await(now.delay());
         if (now.failNext() > 0 || ThreadLocalRandom.current().nextDouble() < now.failureRate()) {
-            throw new SimulatedFailure(HttpStatus.INTERNAL_SERVER_ERROR);
+            throw new SimulatedFailureException(HttpStatus.INTERNAL_SERVER_ERROR);
         }
     }
 

@@ -24,13 +24,13 @@ record BehaviourSettings(
     private static final Duration DELAY_MAX = Duration.ofMinutes(5);
 
     BehaviourSettings {
-        InvalidParameter.unless(
+        InvalidParameterException.unless(
                 !delay.isNegative() && delay.compareTo(DELAY_MAX) <= 0,
                 "delay",
                 "must be from PT0S to " + DELAY_MAX);
-        InvalidParameter.unless(
+        InvalidParameterException.unless(
                 failureRate >= 0 && failureRate <= 1, "failureRate", "must be from 0 to 1");
-        InvalidParameter.unless(failNext >= 0, "failNext", "must not be negative");
+        InvalidParameterException.unless(failNext >= 0, "failNext", "must not be negative");
     }
 
     BehaviourSettings afterOneRequest() {

@@ -13,7 +13,7 @@ public final class IdempotencyKeys {
     private IdempotencyKeys() {}
 
     public static void checkKey(String key) {
-        InvalidParameter.unless(
+        InvalidParameterException.unless(
                 !key.isBlank() && key.length() <= LENGTH_MAX,
                 HEADER,
                 "must have from 1 to " + LENGTH_MAX + " characters");

@@ -29,7 +29,7 @@ class SimulatorProblemAdvice extends ResponseEntityExceptionHandler {
     private static final URI ABOUT_BLANK = URI.create("about:blank");
 
     @ExceptionHandler
-    ResponseEntity<Object> invalidField(InvalidParameter e, WebRequest request) {
+    ResponseEntity<Object> invalidField(InvalidParameterException e, WebRequest request) {
         var problem =
                 ProblemDetail.forStatusAndDetail(
                         HttpStatus.BAD_REQUEST, "Correct the fields listed in errors");
@@ -39,7 +39,7 @@ class SimulatorProblemAdvice extends ResponseEntityExceptionHandler {
 
     @ExceptionHandler
     ResponseEntity<Object> invalidJson(JacksonException e, WebRequest request) {
-        if (NestedExceptionUtils.getRootCause(e) instanceof InvalidParameter field) {
+        if (NestedExceptionUtils.getRootCause(e) instanceof InvalidParameterException field) {
             return invalidField(field, request);
         }
         var status =

@@ -71,7 +71,7 @@ class BehaviourTest {
         try {
             behaviour.apply();
             return 200;
-        } catch (SimulatedFailure e) {
+        } catch (SimulatedFailureException e) {
             return e.getStatusCode().value();
         }
     }

@@ -67,16 +67,16 @@ public final class GroupCommit<T, R> extends Worker {
 
     /// Blocks until the item is committed.
     ///
-    /// @throws Overloaded if too many callers are waiting; nothing was committed
+    /// @throws OverloadedException if too many callers are waiting; nothing was committed
     /// @throws RuntimeException thrown by the work for this item; nothing was committed
     public R commit(T item) {
         var waiting = new Waiting<T, R>(item, new CompletableFuture<>(), Context.current());
         if (!isRunning() || !queue.offer(waiting)) {
-            throw new Overloaded(name);
+            throw new OverloadedException(name);
         }
         // The thread may have ended between the two conditions above.
         if (!isRunning() && queue.remove(waiting)) {
-            throw new Overloaded(name);
+            throw new OverloadedException(name);
         }
         try {
             return waiting.result().join();
@@ -172,11 +172,11 @@ public final class GroupCommit<T, R> extends Worker {
     private record Waiting<T, R>(T item, CompletableFuture<R> result, Context trace) {}
 
     /// Thrown to shed load when too many callers are waiting.
-    public static class Overloaded extends RuntimeException {
+    public static class OverloadedException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
-        Overloaded(String name) {
+        OverloadedException(String name) {
             super("too many callers wait for " + name);
         }
     }

@@ -1,6 +1,6 @@
 package com.winemall.starter.database.migrations;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -25,7 +25,7 @@ final class AwaitedSchema implements FlywayMigrationStrategy {
         this.clock = clock;
     }
 
-    /// @throws InvalidSetting after the timeout
+    /// @throws InvalidSettingException after the timeout
     @Override
     public void migrate(Flyway flyway) {
         var deadline = clock.instant().plus(timeout);
@@ -37,7 +37,7 @@ final class AwaitedSchema implements FlywayMigrationStrategy {
         }
         while (missing.length > 0) {
             if (!clock.instant().isBefore(deadline)) {
-                throw new InvalidSetting(
+                throw new InvalidSettingException(
                         "%d migrations are missing after %d s of waiting; the first is %s of %s"
                                 .formatted(
                                         missing.length,

@@ -1,6 +1,6 @@
 package com.winemall.starter.database.migrations;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,7 +25,7 @@ record CheckedMigration(FlywayMigrationStrategy migration) implements FlywayMigr
 
     private static final String HISTORY = "flyway_schema_history";
 
-    /// @throws InvalidSetting if a check fails
+    /// @throws InvalidSettingException if a check fails
     @Override
     public void migrate(Flyway flyway) {
         var settings = flyway.getConfiguration();
@@ -78,7 +78,7 @@ record CheckedMigration(FlywayMigrationStrategy migration) implements FlywayMigr
 
     private static void requireUnchanged(List<MigrationInfo> migrations) {
         if (!migrations.stream().allMatch(MigrationInfo::isChecksumMatching)) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "The database was created by a build with another schema, and this build cannot migrate it",
                     "Start with an empty database, or with the build that created this one. For the local mall, ./mall up --fresh deletes all data and starts anew");
         }

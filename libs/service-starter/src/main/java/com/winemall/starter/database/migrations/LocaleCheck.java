@@ -1,6 +1,6 @@
 package com.winemall.starter.database.migrations;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Detects a database with an ASCII-only locale. In it, `ilike` does not find "Échezeaux" by
@@ -12,7 +12,7 @@ final class LocaleCheck {
     /// Trigrams follow `LC_CTYPE` with every locale provider, while `lower` follows the provider's
     /// own locale. So both are checked. The order of sorting does not matter.
     ///
-    /// @throws InvalidSetting if searches would miss rows
+    /// @throws InvalidSettingException if searches would miss rows
     static void requireUnicode(JdbcClient jdbc) {
         var hasUnicodeCtype =
                 """
@@ -21,7 +21,7 @@ final class LocaleCheck {
                 where datname = current_database()
                 """;
         if (!isTrue(jdbc, hasUnicodeCtype) || !isTrue(jdbc, "select lower('É') = 'é'")) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "The database has the locale C, or another encoding than UTF8. Searches would miss words with accents and Korean words",
                     "Create it with: create database NAME owner NAME template template0 encoding 'UTF8' locale_provider libc locale 'C.UTF-8'. With CloudNativePG, set localeCType and localeCollate to C.UTF-8 under bootstrap.initdb");
         }

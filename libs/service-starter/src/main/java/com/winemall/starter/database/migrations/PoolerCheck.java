@@ -1,6 +1,6 @@
 package com.winemall.starter.database.migrations;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class PoolerCheck {
     /// its session between statements. One connection would not do, because a pooler returns the
     /// notification together with the result of the statement that sent it.
     ///
-    /// @throws InvalidSetting if it does not arrive
+    /// @throws InvalidSettingException if it does not arrive
     static void requireOwnSessions(Connection listener, Connection sender) throws SQLException {
         var notifications = listener.unwrap(PGConnection.class);
         // A pooler makes up this number, but it still differs between instances that start
@@ -35,7 +35,7 @@ final class PoolerCheck {
         boolean hasArrived = notifications.getNotifications((int) TIMEOUT.toMillis()).length > 0;
         execute(listener, "unlisten " + channel);
         if (!hasArrived) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "The database is behind a connection pooler that shares sessions between connections. Commits and notifications would be lost without an error",
                     "Set winemall.postgres.address to PostgreSQL itself, or set pool_mode = session in the pooler");
         }

@@ -1,6 +1,6 @@
 package com.winemall.starter.database.migrations;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,7 +16,7 @@ final class VersionGuards {
 
     private VersionGuards() {}
 
-    /// @throws InvalidSetting if such data exists; the message names the data and the backup to
+    /// @throws InvalidSettingException if such data exists; the message names the data and the backup to
     ///   restore
     static void requireKnownData(JdbcClient jdbc, List<MigrationInfo> migrations) {
         var unknown =
@@ -25,7 +25,7 @@ final class VersionGuards {
                                 findsData(jdbc, guard) && !has(migrations, guard.migration()))
                         .toList();
         if (!unknown.isEmpty()) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "The database has data of a newer version, which this version cannot handle: "
                             + unknown.stream()
                                     .map(it ->

@@ -2,7 +2,7 @@ package com.winemall.starter.messaging.outbox;
 
 import com.winemall.starter.Worker;
 import com.winemall.starter.messaging.MessagePublisher;
-import com.winemall.starter.messaging.MessagesNotSent;
+import com.winemall.starter.messaging.MessagesNotSentException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -170,7 +170,7 @@ final class OutboxSender extends Worker {
         if (!unsent.isEmpty()) {
             stopRenewing(unsent.keySet());
             table.setErrors(unsent);
-            throw new MessagesNotSent(unsent.size(), unsent.values().iterator().next());
+            throw new MessagesNotSentException(unsent.size(), unsent.values().iterator().next());
         }
     }
 }

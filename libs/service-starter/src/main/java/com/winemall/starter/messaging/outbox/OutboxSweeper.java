@@ -1,7 +1,7 @@
 package com.winemall.starter.messaging.outbox;
 
 import com.winemall.starter.jobs.PollingJob;
-import com.winemall.starter.messaging.MessagesNotSent;
+import com.winemall.starter.messaging.MessagesNotSentException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -71,7 +71,7 @@ class OutboxSweeper implements PollingJob {
             while (sender.sweep() == limits.batchMax()) {
                 log.debug("outbox sweep continues with the next batch");
             }
-        } catch (MessagesNotSent e) {
+        } catch (MessagesNotSentException e) {
             log.atWarn().setCause(e).log("outbox sweep failed; will be retried");
         }
         depth = table.depth();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.starter.database.commit.GroupCommit.Overloaded;
+import com.winemall.starter.database.commit.GroupCommit.OverloadedException;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;
@@ -164,7 +164,7 @@ class GroupCommitTest {
                                 .mapToObj(i -> "waiting " + i)
                                 .toArray(String[]::new));
 
-        assertThatThrownBy(() -> commits.commit("one too many")).isInstanceOf(Overloaded.class);
+        assertThatThrownBy(() -> commits.commit("one too many")).isInstanceOf(OverloadedException.class);
 
         firstMayGoOn.countDown();
         first.join();
@@ -183,19 +183,19 @@ class GroupCommitTest {
 
         var stopping = CompletableFuture.runAsync(commits::stop);
         await().until(() -> !commits.isRunning());
-        assertThatThrownBy(() -> commits.commit("too late")).isInstanceOf(Overloaded.class);
+        assertThatThrownBy(() -> commits.commit("too late")).isInstanceOf(OverloadedException.class);
         assertThat(stopping).isNotDone();
         firstMayGoOn.countDown();
 
         stopping.join();
         assertThat(first.join()).isEqualTo("done first");
         assertThat(accepted).extracting(CompletableFuture::join).containsExactly(done("ab"));
-        assertThatThrownBy(() -> commits.commit("later still")).isInstanceOf(Overloaded.class);
+        assertThatThrownBy(() -> commits.commit("later still")).isInstanceOf(OverloadedException.class);
     }
 
     @Test
     void it_refuses_items_before_the_start_and_can_be_restarted() {
-        assertThatThrownBy(() -> commits.commit("early")).isInstanceOf(Overloaded.class);
+        assertThatThrownBy(() -> commits.commit("early")).isInstanceOf(OverloadedException.class);
 
         commits.start();
         commits.stop();

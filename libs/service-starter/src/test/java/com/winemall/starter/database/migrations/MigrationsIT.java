@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.io.IOException;
@@ -119,7 +119,7 @@ class MigrationsIT {
         assertThatThrownBy(this::migrate)
                 .hasMessageContaining("has the locale C")
                 .isInstanceOfSatisfying(
-                        InvalidSetting.class,
+                        InvalidSettingException.class,
                         e -> assertThat(e.action()).contains("locale 'C.UTF-8'", "localeCType"));
 
         assertThat(tables()).isEmpty();
@@ -194,7 +194,7 @@ class MigrationsIT {
                 .update();
 
         assertThatThrownBy(() -> awaitSchema(Duration.ZERO))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("created by a build with another schema");
     }
 

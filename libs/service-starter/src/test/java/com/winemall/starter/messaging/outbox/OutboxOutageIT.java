@@ -12,7 +12,7 @@ import com.winemall.embedded.KafkaBroker;
 import com.winemall.starter.messaging.MessageCodec;
 import com.winemall.starter.messaging.MessagePublisher;
 import com.winemall.starter.messaging.MessageTracing;
-import com.winemall.starter.messaging.MessagesNotSent;
+import com.winemall.starter.messaging.MessagesNotSentException;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
@@ -164,13 +164,13 @@ class OutboxOutageIT {
                 .until(() -> lastErrors(), errors -> errors.contains("TimeoutException"));
         assertThat(attempts()).as("the writer's own try does not count").containsExactly(0);
         letTheLeasePass();
-        assertThatThrownBy(sender::sweep).isInstanceOf(MessagesNotSent.class);
+        assertThatThrownBy(sender::sweep).isInstanceOf(MessagesNotSentException.class);
         assertThat(attempts()).containsExactly(1);
         assertThat(sender.sweep()).as("under lease again").isZero();
 
         endOutage();
         await().atMost(TIMEOUT)
-                .ignoreException(MessagesNotSent.class)
+                .ignoreException(MessagesNotSentException.class)
                 .until(() -> {
                     letTheLeasePass();
                     return sender.sweep() == 1;
@@ -263,7 +263,7 @@ class OutboxOutageIT {
         await().atMost(TIMEOUT).until(() -> rows() == 1);
         assertThat(idsOnTheTopic()).containsAll(before).containsAll(after);
         letTheLeasePass();
-        assertThatThrownBy(sender::sweep).isInstanceOf(MessagesNotSent.class);
+        assertThatThrownBy(sender::sweep).isInstanceOf(MessagesNotSentException.class);
         assertThat(recordsOnTheTopic()).isEqualTo(4);
         assertThat(attempts()).containsExactly(1);
         assertThat(lastErrors()).contains("UnknownTopicOrPartition");

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.payments;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -23,10 +23,10 @@ public record PaymentSettings(
     /// Checks that the provider can charge the delivery cost alone. It is all that is left to pay
     /// if a coupon covers the whole price of the wines.
     ///
-    /// @throws InvalidSetting if it is too little to be charged
+    /// @throws InvalidSettingException if it is too little to be charged
     public void requireChargeable(long deliveryCost) {
         if (!canCharge(deliveryCost)) {
-            throw new InvalidSetting(
+            throw new InvalidSettingException(
                     "winemall.fulfilment.delivery-cost",
                     "is less than can be charged",
                     "Set at least winemall.payments.charge-min, or 0");

@@ -68,7 +68,7 @@ public interface PaymentProvider {
     ///
     /// @param until the end of the period, exclusive
     /// @param cursor the pagination cursor from the previous page; null for the first
-    /// @throws LedgerUnavailable if the provider does not respond
+    /// @throws LedgerUnavailableException if the provider does not respond
     LedgerPage ledger(Instant from, Instant until, @Nullable String cursor);
 
     /// Verifies a webhook, and returns which payment it is about. The caller does not rely on the
@@ -324,17 +324,17 @@ public interface PaymentProvider {
         RETURNED
     }
 
-    class LedgerUnavailable extends RuntimeException {
+    class LedgerUnavailableException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
         private final boolean isKeyRefused;
 
-        public LedgerUnavailable(String reason) {
+        public LedgerUnavailableException(String reason) {
             this(reason, false);
         }
 
-        public LedgerUnavailable(String reason, boolean isKeyRefused) {
+        public LedgerUnavailableException(String reason, boolean isKeyRefused) {
             super(reason);
             this.isKeyRefused = isKeyRefused;
         }

@@ -4,7 +4,7 @@ import static com.winemall.order.orders.core.StoredOrder.PAYMENTS;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.settings.InvalidSetting;
+import com.winemall.settings.InvalidSettingException;
 import org.junit.jupiter.api.Test;
 
 class PaymentSettingsTest {
@@ -12,7 +12,7 @@ class PaymentSettingsTest {
     @Test
     void a_delivery_cost_that_cannot_be_charged_alone_stops_the_start() {
         assertThatThrownBy(() -> PAYMENTS.requireChargeable(99))
-                .isInstanceOf(InvalidSetting.class)
+                .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("winemall.fulfilment.delivery-cost");
         assertThatCode(() -> PAYMENTS.requireChargeable(0)).doesNotThrowAnyException();
         assertThatCode(() -> PAYMENTS.requireChargeable(100)).doesNotThrowAnyException();

@@ -1,20 +1,20 @@
 package com.winemall.simulators.web;
 
 /// A field, parameter or header of a request has a value that is not allowed; answered 400.
-public final class InvalidParameter extends IllegalArgumentException {
+public final class InvalidParameterException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;
 
     private final String field;
 
-    private InvalidParameter(String field, String message) {
+    private InvalidParameterException(String field, String message) {
         super(message);
         this.field = field;
     }
 
     public static void unless(boolean isValid, String field, String message) {
         if (!isValid) {
-            throw new InvalidParameter(field, message);
+            throw new InvalidParameterException(field, message);
         }
     }
 

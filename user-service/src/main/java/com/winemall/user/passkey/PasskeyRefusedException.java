@@ -4,11 +4,11 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 
 /// The answer of a device, or its challenge, is not valid. The caller is not told why.
-public final class PasskeyRefused extends ProblemException {
+public final class PasskeyRefusedException extends ProblemException {
 
     private static final long serialVersionUID = 1;
 
-    public PasskeyRefused() {
+    public PasskeyRefusedException() {
         super(UserProblem.PASSKEY_REFUSED, "Ask for a new challenge, and try again");
     }
 }

@@ -1,11 +1,11 @@
 package com.winemall.gateway.server;
 
 /// Thrown when a [Quota] is exhausted. It has no stack trace, which keeps rejections cheap.
-public final class QuotaExceeded extends RuntimeException {
+public final class QuotaExceededException extends RuntimeException {
 
     private final boolean isOwnShare;
 
-    QuotaExceeded(boolean isOwnShare) {
+    QuotaExceededException(boolean isOwnShare) {
         super(isOwnShare ? "the share is used up" : "the total is used up", null, false, false);
         this.isOwnShare = isOwnShare;
     }

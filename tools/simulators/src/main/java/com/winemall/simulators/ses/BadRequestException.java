@@ -3,11 +3,11 @@ package com.winemall.simulators.ses;
 import java.io.Serial;
 
 /// SES refuses the email.
-final class BadRequest extends RuntimeException {
+final class BadRequestException extends RuntimeException {
 
     @Serial private static final long serialVersionUID = 1;
 
-    BadRequest(String message) {
+    BadRequestException(String message) {
         super(message);
     }
 }

@@ -6,17 +6,17 @@ import org.springframework.http.HttpHeaders;
 
 /// Rejects a request that the client may retry after a delay, given in the `Retry-After` header and
 /// in the detail.
-public final class RetryLater extends ProblemException {
+public final class RetryLaterException extends ProblemException {
 
     private static final long serialVersionUID = 1;
 
     private final long seconds;
 
-    public RetryLater(Problem problem, Duration remaining) {
+    public RetryLaterException(Problem problem, Duration remaining) {
         this(problem, Math.max(1, remaining.plusMillis(999).toSeconds()));
     }
 
-    private RetryLater(Problem problem, long seconds) {
+    private RetryLaterException(Problem problem, long seconds) {
         super(problem, "Try again in " + seconds + " seconds");
         this.seconds = seconds;
     }

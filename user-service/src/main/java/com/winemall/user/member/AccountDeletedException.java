@@ -5,11 +5,11 @@ import com.winemall.starter.web.ProblemException;
 
 /// The access token is valid, but its member has deleted the account. The response is the same as
 /// for an invalid token.
-public final class AccountDeleted extends ProblemException {
+public final class AccountDeletedException extends ProblemException {
 
     private static final long serialVersionUID = 1;
 
-    public AccountDeleted() {
+    public AccountDeletedException() {
         super(CommonProblem.UNAUTHENTICATED, "The account of this access token was deleted");
     }
 }

@@ -8,7 +8,7 @@ import org.springframework.http.HttpHeaders;
 /// Step-up authentication (RFC 9470): rejects a request that needs a recent login. It protects
 /// endpoints that grant persistent access or redirect payments, for which a stolen token must not
 /// be enough.
-public final class StepUpRequired extends ProblemException {
+public final class StepUpRequiredException extends ProblemException {
 
     /// The claim with the session's authentication time. A refresh does not change it.
     public static final String AUTH_TIME_CLAIM = "auth_time";
@@ -16,7 +16,7 @@ public final class StepUpRequired extends ProblemException {
     private static final long serialVersionUID = 1;
     private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
-    private StepUpRequired() {
+    private StepUpRequiredException() {
         super(
                 CommonProblem.INSUFFICIENT_USER_AUTHENTICATION,
                 "Log in again, then repeat this within %d minutes; a refresh is not enough"
@@ -25,12 +25,12 @@ public final class StepUpRequired extends ProblemException {
 
     /// Checks the login of the current request.
     ///
-    /// @throws StepUpRequired if it is more than five minutes old, or the token belongs to no
+    /// @throws StepUpRequiredException if it is more than five minutes old, or the token belongs to no
     ///   session
     public static void check(Instant now) {
         var loggedInAt = Caller.currentToken().getClaimAsInstant(AUTH_TIME_CLAIM);
         if (loggedInAt == null || loggedInAt.plus(MAX_AGE).isBefore(now)) {
-            throw new StepUpRequired();
+            throw new StepUpRequiredException();
         }
     }
 

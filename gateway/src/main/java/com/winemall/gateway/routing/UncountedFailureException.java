@@ -2,11 +2,11 @@ package com.winemall.gateway.routing;
 
 /// Wraps a failure that circuit breakers must not count. `application.yaml` configures them to
 /// ignore this class.
-final class UncountedFailure extends RuntimeException {
+final class UncountedFailureException extends RuntimeException {
 
     final Throwable failure;
 
-    UncountedFailure(Throwable failure) {
+    UncountedFailureException(Throwable failure) {
         super(null, failure, false, false);
         this.failure = failure;
     }

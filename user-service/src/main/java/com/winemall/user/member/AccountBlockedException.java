@@ -5,11 +5,11 @@ import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.UserProblem;
 
 /// Refuses a blocked member. Only a caller who has proved to be that member gets this answer.
-public final class AccountBlocked extends ProblemException {
+public final class AccountBlockedException extends ProblemException {
 
     private static final long serialVersionUID = 1;
 
-    private AccountBlocked() {
+    private AccountBlockedException() {
         super(UserProblem.ACCOUNT_BLOCKED, "Ask the shop to unblock it");
     }
 
@@ -17,7 +17,7 @@ public final class AccountBlocked extends ProblemException {
     public static Member check(Member member) {
         if (member.block() != null) {
             SecurityLog.about(member.id()).log("blocked member refused");
-            throw new AccountBlocked();
+            throw new AccountBlockedException();
         }
         return member;
     }

@@ -1,11 +1,11 @@
 package com.winemall.local.command;
 
 /// A problem the user can solve, as one line of text.
-public class Failure extends RuntimeException {
+public class CommandFailedException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    public Failure(String message) {
+    public CommandFailedException(String message) {
         super(message);
     }
 }

@@ -5,11 +5,11 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponseException;
 
 /// A request fails on purpose and has had no effect.
-public final class SimulatedFailure extends ErrorResponseException {
+public final class SimulatedFailureException extends ErrorResponseException {
 
     private static final long serialVersionUID = 1;
 
-    public SimulatedFailure(HttpStatus status) {
+    public SimulatedFailureException(HttpStatus status) {
         super(status, ProblemDetail.forStatusAndDetail(status, "Simulated failure"), null);
         if (status != HttpStatus.INTERNAL_SERVER_ERROR) {
             getHeaders().set("Retry-After", "1");

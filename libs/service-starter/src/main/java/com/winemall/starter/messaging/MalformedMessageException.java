@@ -2,15 +2,15 @@ package com.winemall.starter.messaging;
 
 /// Thrown for a record that cannot be deserialised as a message of its topic (a poison message).
 /// Not retryable.
-public class MalformedMessage extends RuntimeException {
+public class MalformedMessageException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    MalformedMessage(String reason) {
+    MalformedMessageException(String reason) {
         super(reason);
     }
 
-    MalformedMessage(String reason, Throwable cause) {
+    MalformedMessageException(String reason, Throwable cause) {
         super(reason, cause);
     }
 }

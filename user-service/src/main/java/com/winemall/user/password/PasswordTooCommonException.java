@@ -4,11 +4,11 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 
 /// Refuses a new password that is easy to guess.
-public final class PasswordTooCommon extends ProblemException {
+public final class PasswordTooCommonException extends ProblemException {
 
     private static final long serialVersionUID = 1;
 
-    PasswordTooCommon() {
+    PasswordTooCommonException() {
         super(
                 UserProblem.PASSWORD_TOO_COMMON,
                 "Choose another password, such as several unrelated words");

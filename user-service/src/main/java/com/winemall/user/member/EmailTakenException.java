@@ -8,7 +8,7 @@ import org.postgresql.util.PSQLException;
 import org.springframework.dao.DuplicateKeyException;
 
 /// Another member has the e-mail address, or has confirmed the same mailbox.
-public final class EmailTaken extends ProblemException {
+public final class EmailTakenException extends ProblemException {
 
     private static final long serialVersionUID = 1;
     private static final Set<String> CONSTRAINTS =
@@ -16,12 +16,12 @@ public final class EmailTaken extends ProblemException {
 
     private static final String DETAIL = "Log in, or use another address";
 
-    public EmailTaken() {
+    public EmailTakenException() {
         super(UserProblem.EMAIL_TAKEN, DETAIL);
     }
 
     /// The client is told if the account is unclaimed, so that it can offer the link to claim it.
-    public EmailTaken(Member holder) {
+    public EmailTakenException(Member holder) {
         super(
                 UserProblem.EMAIL_TAKEN,
                 holder.isUnclaimed()
@@ -38,7 +38,7 @@ public final class EmailTaken extends ProblemException {
             if (e.getMostSpecificCause() instanceof PSQLException cause
                     && cause.getServerErrorMessage() != null
                     && CONSTRAINTS.contains(cause.getServerErrorMessage().getConstraint())) {
-                throw new EmailTaken();
+                throw new EmailTakenException();
             }
             throw e;
         }

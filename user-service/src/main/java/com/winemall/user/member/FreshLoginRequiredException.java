@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /// A member without a password shows who they are by a login at a provider, and theirs is too old.
 ///
 /// This takes the place of a password, so it demands the first access token of that login.
-/// `StepUpRequired` also accepts a refreshed token, and one of any kind of login.
-public final class FreshLoginRequired extends ProblemException {
+/// `StepUpRequiredException` also accepts a refreshed token, and one of any kind of login.
+public final class FreshLoginRequiredException extends ProblemException {
 
     private static final long serialVersionUID = 1;
     private static final Duration FRESH_FOR = Duration.ofMinutes(10);
 
-    private FreshLoginRequired() {
+    private FreshLoginRequiredException() {
         super(
                 UserProblem.FRESH_LOGIN_REQUIRED,
                 "Log in at the provider again, then repeat this within ten minutes");
@@ -24,7 +24,7 @@ public final class FreshLoginRequired extends ProblemException {
     /// @param providerLogin when the caller came back from a provider, if the access token says so
     public static void check(@Nullable Instant providerLogin, Instant now) {
         if (providerLogin == null || providerLogin.plus(FRESH_FOR).isBefore(now)) {
-            throw new FreshLoginRequired();
+            throw new FreshLoginRequiredException();
         }
     }
 }

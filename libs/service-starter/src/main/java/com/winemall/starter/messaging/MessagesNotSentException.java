@@ -8,11 +8,11 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.springframework.core.NestedExceptionUtils;
 
 /// The broker did not acknowledge every message. Some may have been written anyway.
-public class MessagesNotSent extends RuntimeException implements Outage.Classified {
+public class MessagesNotSentException extends RuntimeException implements Outage.Classified {
 
     private static final long serialVersionUID = 1;
 
-    public MessagesNotSent(int count, Throwable cause) {
+    public MessagesNotSentException(int count, Throwable cause) {
         super("Kafka did not confirm all of " + count + " messages", cause);
     }
 
