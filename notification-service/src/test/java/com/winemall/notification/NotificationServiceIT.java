@@ -62,7 +62,7 @@ import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.content.AccountMail;
-import com.winemall.notification.customer.ConsentRenewals;
+import com.winemall.notification.customer.ConsentRenewalJob;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailPriority;
@@ -769,7 +769,7 @@ class NotificationServiceIT {
 
     @Test
     void an_imported_consent_sends_nothing_until_its_renewal_is_due(
-            @Autowired ConsentRenewals renewals) {
+            @Autowired ConsentRenewalJob renewals) {
         // A renewal is due three days before every second anniversary.
         var consentAt =
                 TestClock.now()

@@ -13,10 +13,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.announcement.CorrectionTimer;
+import com.winemall.notification.announcement.AnnouncementCorrectionJob;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.provider.ses.SesServer;
-import com.winemall.notification.reminder.ReminderTimer;
+import com.winemall.notification.reminder.ReminderJob;
 import com.winemall.notification.reminder.RushGauges;
 import com.winemall.notification.sending.MailSending;
 import com.winemall.starter.clients.api.SaleLookup;
@@ -59,7 +59,7 @@ class TellingCustomersIT {
     private final RestTestClient http;
     private final JdbcClient jdbc;
     private final MailSending sending;
-    private final ReminderTimer timer;
+    private final ReminderJob timer;
 
     /// Each test has a release, a wine and a group of its own.
     private final SaleId release = new SaleId(UUID.randomUUID());
@@ -71,7 +71,7 @@ class TellingCustomersIT {
     private final Instant now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
 
     TellingCustomersIT(
-            @LocalServerPort int port, JdbcClient jdbc, ReminderTimer timer, MailSending sending) {
+            @LocalServerPort int port, JdbcClient jdbc, ReminderJob timer, MailSending sending) {
         this.sending = sending;
         this.jdbc = jdbc;
         this.timer = timer;
@@ -87,7 +87,7 @@ class TellingCustomersIT {
     @BeforeEach
     void cancel_the_scheduled_runs(
             @Autowired ScheduledAnnotationBeanPostProcessor schedules,
-            @Autowired CorrectionTimer corrections,
+            @Autowired AnnouncementCorrectionJob corrections,
             @Autowired RushGauges gauges) {
         schedules.postProcessBeforeDestruction(timer, "reminderTimer");
         schedules.postProcessBeforeDestruction(corrections, "correctionTimer");
@@ -255,7 +255,7 @@ class TellingCustomersIT {
 
     @Test
     void those_who_got_an_announcement_hear_of_each_move_and_of_the_cancellation(
-            @Autowired CorrectionTimer corrections) {
+            @Autowired AnnouncementCorrectionJob corrections) {
         var told = members(1, true).getFirst();
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
@@ -280,7 +280,7 @@ class TellingCustomersIT {
 
     @Test
     void a_lookup_that_another_instance_has_overtaken_does_not_move_the_sale_back(
-            @Autowired CorrectionTimer corrections) {
+            @Autowired AnnouncementCorrectionJob corrections) {
         var told = members(1, true).getFirst();
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);

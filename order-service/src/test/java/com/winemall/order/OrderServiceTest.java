@@ -3,9 +3,9 @@ package com.winemall.order;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.HeldBeacon;
-import com.winemall.order.sales.KnownMembers;
-import com.winemall.order.shop.BottleSizes;
-import com.winemall.order.shop.UnclaimedStock;
+import com.winemall.order.sales.InMemoryMemberClient;
+import com.winemall.order.shop.BottleSizeClient;
+import com.winemall.order.shop.StockClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LocalMall;
 import com.winemall.test.RunningClock;
@@ -68,8 +68,8 @@ public @interface OrderServiceTest {
 
         @Bean
         @Primary
-        KnownMembers knownMembers() {
-            return new KnownMembers();
+        InMemoryMemberClient knownMembers() {
+            return new InMemoryMemberClient();
         }
 
         @Bean
@@ -80,21 +80,21 @@ public @interface OrderServiceTest {
 
         @Bean
         @Primary
-        KnownSkus knownSkus() {
-            return new KnownSkus();
+        InMemorySkuClient knownSkus() {
+            return new InMemorySkuClient();
         }
 
         /// The Almaviva comes in magnums, and the catalogue does not have the Barolo.
         @Bean
         @Primary
-        BottleSizes knownBottleSizes() {
+        BottleSizeClient knownBottleSizes() {
             return _ -> Map.of(Shop.ALMAVIVA, 1_500);
         }
 
         @Bean
         @Primary
-        UnclaimedStock oneUnitOfEachWine() {
-            return new UnclaimedStock() {
+        StockClient oneUnitOfEachWine() {
+            return new StockClient() {
                 @Override
                 public Map<ProductId, Integer> of(Collection<ProductId> wines) {
                     return Map.of(Shop.ALMAVIVA, 1, Shop.BAROLO, 1);

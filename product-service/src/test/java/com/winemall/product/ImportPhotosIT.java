@@ -9,7 +9,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.DeleteProductHandler;
 import com.winemall.product.catalogue.PhotoDownloadRepository;
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.io.ByteArrayInputStream;
@@ -192,7 +192,7 @@ class ImportPhotosIT {
 
     @Test
     void only_the_addresses_of_stored_photos_outlive_their_import_and_none_its_wine(
-            @Autowired Housekeeping housekeeping,
+            @Autowired HousekeepingJob housekeeping,
             @Autowired PhotoDownloadRepository downloads,
             @Autowired DeleteProductHandler deleting) {
         var id = start(list(row("Merle", "/11.png", "/bytes/12")));

@@ -40,7 +40,7 @@ class ShelfIT {
             @LocalServerPort int port,
             JdbcClient jdbc,
             TransactionOperations transaction,
-            @Qualifier("searchTexts") PollingJob searchTexts) {
+            @Qualifier("searchIndexJob") PollingJob searchTexts) {
         this.jdbc = jdbc;
         this.transaction = transaction;
         this.searchTexts = searchTexts;

@@ -2,7 +2,7 @@ package com.winemall.product;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.replenishment.Replenishment;
-import com.winemall.product.replenishment.SupplierGateway;
+import com.winemall.product.replenishment.SupplierClient;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -12,12 +12,12 @@ import org.springframework.stereotype.Component;
 /// Simulates an open circuit breaker for single products. The real one is shared by all tests.
 @Component
 @Primary
-final class SparedSupplier implements SupplierGateway {
+final class SparedSupplier implements SupplierClient {
 
-    private final SupplierGateway supplier;
+    private final SupplierClient supplier;
     private final Set<ProductId> spared = ConcurrentHashMap.newKeySet();
 
-    SparedSupplier(@Qualifier("httpSupplierGateway") SupplierGateway supplier) {
+    SparedSupplier(@Qualifier("httpSupplierClient") SupplierClient supplier) {
         this.supplier = supplier;
     }
 

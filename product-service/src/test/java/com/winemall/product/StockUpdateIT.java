@@ -57,7 +57,7 @@ class StockUpdateIT {
     private final TestTopic<OrderEvent> orders = TestTopic.open(Topics.ORDER_EVENTS);
     private final RestTestClient http;
     private final OpenOrderRepository openOrders;
-    private final RecordedDepartures departures;
+    private final InMemoryDepartureClient departures;
     private final StockCommandHandler stock;
     private final Wines wines;
     private final ProductId wine;
@@ -65,7 +65,7 @@ class StockUpdateIT {
     StockUpdateIT(
             @LocalServerPort int port,
             @Autowired OpenOrderRepository openOrders,
-            @Autowired RecordedDepartures departures,
+            @Autowired InMemoryDepartureClient departures,
             @Autowired StockCommandHandler stock) {
         this.departures = departures;
         this.stock = stock;

@@ -4,7 +4,7 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.firstcome.admission.AccountDeletions;
+import com.winemall.firstcome.admission.AccountDeletionJob;
 import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
@@ -14,10 +14,10 @@ import org.springframework.stereotype.Component;
 @Component
 class AccountDeletionListener extends BatchListener<UserEvent> {
 
-    private final AccountDeletions deletions;
+    private final AccountDeletionJob deletions;
     private final PersonalDataEraser eraser;
 
-    AccountDeletionListener(AccountDeletions deletions, PersonalDataEraser eraser) {
+    AccountDeletionListener(AccountDeletionJob deletions, PersonalDataEraser eraser) {
         super(Topics.USER_EVENTS, "queues");
         this.deletions = deletions;
         this.eraser = eraser;

@@ -20,7 +20,7 @@ import com.winemall.coupon.claim.ClaimOutcome.Claimed;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.starter.IdGenerator;
@@ -59,7 +59,7 @@ class ClaimIT {
     private final Pools pools;
     private final ClaimService claims;
     private final JdbcClient jdbc;
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final TestClock clock;
     private final IdGenerator ids;
 
@@ -68,7 +68,7 @@ class ClaimIT {
             Pools pools,
             ClaimService claims,
             JdbcClient jdbc,
-            PoolScripts scripts,
+            PoolScriptClient scripts,
             TestClock clock,
             IdGenerator ids) {
         this.mall = mall;

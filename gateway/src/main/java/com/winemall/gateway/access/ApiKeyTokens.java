@@ -3,7 +3,7 @@ package com.winemall.gateway.access;
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
-import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
@@ -35,7 +35,7 @@ class ApiKeyTokens {
     /// outage.
     private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
-    private final Function<byte[], Mono<ServiceCalls.Response>> userService;
+    private final Function<byte[], Mono<ServiceClient.Response>> userService;
     private final Function<String, Mono<Identity>> verifier;
     private final Ticker ticker;
     private final JsonMapper json;
@@ -45,7 +45,7 @@ class ApiKeyTokens {
     private final AsyncCache<String, Exchanged> known;
 
     @Autowired
-    ApiKeyTokens(ServiceCalls calls, Authenticator authenticator, JsonMapper json) {
+    ApiKeyTokens(ServiceClient calls, Authenticator authenticator, JsonMapper json) {
         this(
                 body -> calls.post(USER_SERVICE, KeyExchange.PATH, Map.of(), body),
                 authenticator::verify,
@@ -54,7 +54,7 @@ class ApiKeyTokens {
     }
 
     ApiKeyTokens(
-            Function<byte[], Mono<ServiceCalls.Response>> userService,
+            Function<byte[], Mono<ServiceClient.Response>> userService,
             Function<String, Mono<Identity>> verifier,
             Ticker ticker,
             JsonMapper json) {
@@ -106,7 +106,7 @@ class ApiKeyTokens {
                 .onErrorComplete();
     }
 
-    private Exchanged read(ServiceCalls.Response response) {
+    private Exchanged read(ServiceClient.Response response) {
         if (!response.isOk()) {
             throw new IllegalStateException("user-service answered " + response.status());
         }

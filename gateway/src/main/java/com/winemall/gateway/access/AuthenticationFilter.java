@@ -33,14 +33,14 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
 
     private final ApiKeyTokens keys;
     private final Authenticator authenticator;
-    private final Revocations revocations;
+    private final RevocationCache revocations;
     private final RateLimiter limits;
     private final ProblemWriter problems;
 
     AuthenticationFilter(
             ApiKeyTokens keys,
             Authenticator authenticator,
-            Revocations revocations,
+            RevocationCache revocations,
             RateLimiter limits,
             ProblemWriter problems) {
         this.keys = keys;

@@ -18,10 +18,10 @@ import reactor.core.scheduler.Schedulers;
 public class Authenticator {
 
     private final TokenDecoder tokens;
-    private final Revocations revocations;
+    private final RevocationCache revocations;
     private final Clock clock;
 
-    Authenticator(TokenDecoder tokens, Revocations revocations, Clock clock) {
+    Authenticator(TokenDecoder tokens, RevocationCache revocations, Clock clock) {
         this.tokens = tokens;
         this.revocations = revocations;
         this.clock = clock;

@@ -1,6 +1,6 @@
 package com.winemall.gateway.access;
 
-import com.winemall.redis.Redis;
+import com.winemall.redis.FailoverRedisClient;
 import com.winemall.redis.RedisConfiguration;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.TimeoutOptions;
@@ -29,10 +29,10 @@ class TokenBuckets {
     /// The hash tag keeps all buckets on one node of a Redis cluster.
     private static final String PREFIX = "{limits}:";
 
-    private final Redis redis;
+    private final FailoverRedisClient redis;
     private final String script;
 
-    TokenBuckets(Redis redis) throws IOException {
+    TokenBuckets(FailoverRedisClient redis) throws IOException {
         this.redis = redis;
         this.script =
                 new ClassPathResource("limits/take.lua").getContentAsString(StandardCharsets.UTF_8);

@@ -67,7 +67,7 @@ final class BatchPolicy {
     /// Batches shrink after a refusal, and stay small while bulk refusals clear most of the queue.
     ///
     /// @param queued the number of entries that were behind the batch when it was sent
-    void onResponse(EntryBatches.Outcomes outcomes, int queued) {
+    void onResponse(EntryBatchClient.Outcomes outcomes, int queued) {
         var refused = outcomes.refusedBacklog();
         isBacklogWanted = refused != null;
         boolean isSoldOut =

@@ -47,7 +47,7 @@ class Entries {
     private final LoadMonitor load;
 
     Entries(
-            EntryBatches batches,
+            EntryBatchClient batches,
             Authenticator authenticator,
             RateLimiter limits,
             Quotas quotas,

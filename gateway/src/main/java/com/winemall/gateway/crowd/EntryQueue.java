@@ -80,10 +80,10 @@ final class EntryQueue {
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().name("answers").daemon().factory());
     private final PoolKind kind;
-    private final EntryBatches batches;
+    private final EntryBatchClient batches;
     private final Clock clock;
 
-    EntryQueue(PoolKind kind, EntryBatches batches, Clock clock) {
+    EntryQueue(PoolKind kind, EntryBatchClient batches, Clock clock) {
         this.clock = clock;
         this.kind = kind;
         this.batches = batches;
@@ -198,7 +198,7 @@ final class EntryQueue {
                     && waitsFor == EntryOutcome.Wait.DRAW) {
                 LockSupport.parkNanos(after.toNanos());
             }
-        } catch (EntryBatches.BatchTooLargeException e) {
+        } catch (EntryBatchClient.BatchTooLargeException e) {
             if (policy.shrink()) {
                 source.addAll(batch);
             } else {
@@ -210,7 +210,7 @@ final class EntryQueue {
     }
 
     private void applyToBacklog(
-            Backlog backlog, BlockingQueue<Waiting> source, EntryBatches.Outcomes outcomes) {
+            Backlog backlog, BlockingQueue<Waiting> source, EntryBatchClient.Outcomes outcomes) {
         var indexes = outcomes.refusedBacklog();
         if (indexes != null && !indexes.isEmpty()) {
             var items = indexes.stream().mapToObj(backlog.items()::get).toList();

@@ -2,7 +2,7 @@ package com.winemall.gateway.crowd;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.server.Quota;
@@ -41,15 +41,15 @@ public class MicroCache {
     /// The maximum age of a stale response from [#getRecent].
     private static final Duration RECENT = Duration.ofSeconds(15);
 
-    private final Cache<String, Mono<ServiceCalls.Response>> answers =
+    private final Cache<String, Mono<ServiceClient.Response>> answers =
             Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(SHARED_FOR).build();
-    private final Cache<String, ServiceCalls.Response> recent =
+    private final Cache<String, ServiceClient.Response> recent =
             Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(RECENT).build();
     private final Quota running;
-    private final ServiceCalls calls;
+    private final ServiceClient calls;
     private final CurrentSettings settings;
 
-    MicroCache(ServiceCalls calls, CurrentSettings settings, Quotas quotas) {
+    MicroCache(ServiceClient calls, CurrentSettings settings, Quotas quotas) {
         this.running = quotas.create("shared-reads", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
         this.calls = calls;
         this.settings = settings;
@@ -74,7 +74,7 @@ public class MicroCache {
 
     /// Returns a response at most one second old, or completes empty unless [#has] is true. Fails
     /// if the service does not respond, or with [QuotaExceededException] if the bulkhead is full.
-    public Mono<ServiceCalls.Response> get(String path, @Nullable Jwt reader) {
+    public Mono<ServiceClient.Response> get(String path, @Nullable Jwt reader) {
         return CachedResource.at(path)
                 .filter(resource -> mayRead(resource, AccessLevel.of(reader)))
                 .map(resource ->
@@ -84,7 +84,7 @@ public class MicroCache {
 
     /// Like [#get], with stale-while-revalidate. Documents use it so that page loads during a spike
     /// do not wait for a service. The current state is pushed once the page connects.
-    public Mono<ServiceCalls.Response> getRecent(String path, @Nullable Jwt reader) {
+    public Mono<ServiceClient.Response> getRecent(String path, @Nullable Jwt reader) {
         var fresh = get(path, reader);
         var last = has(path, reader) ? recent.getIfPresent(path) : null;
         if (last == null) {
@@ -99,7 +99,7 @@ public class MicroCache {
     }
 
     /// Returns the recent response that an anonymous visitor may read, without calling a service.
-    public Optional<ServiceCalls.Response> peek(String path) {
+    public Optional<ServiceClient.Response> peek(String path) {
         return Optional.ofNullable(has(path, null) ? recent.getIfPresent(path) : null);
     }
 
@@ -124,7 +124,7 @@ public class MicroCache {
 
     /// A resource that requires authentication is fetched with the token of the first caller in
     /// this second.
-    private Mono<ServiceCalls.Response> read(
+    private Mono<ServiceClient.Response> read(
             CachedResource resource, String path, @Nullable Jwt reader) {
         Map<String, String> headers =
                 reader != null && needsLogin(resource)
@@ -145,7 +145,7 @@ public class MicroCache {
     }
 
     /// A refusal is thrown instead of being cached, so it reaches no other reader of this path.
-    private Mono<ServiceCalls.Response> shared(
+    private Mono<ServiceClient.Response> shared(
             CachedResource resource, String path, @Nullable Jwt reader, ContextView context) {
         return answers.get(
                 path,

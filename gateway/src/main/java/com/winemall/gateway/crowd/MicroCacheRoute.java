@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.gateway.access.AccessToken;
 import com.winemall.gateway.access.DirectAuthentication;
-import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.gateway.server.QuotaExceededException;
@@ -58,7 +58,7 @@ class MicroCacheRoute implements DirectRoute {
         var query = exchange.query();
         return answers.get(
                         query.isEmpty() ? exchange.path() : exchange.path() + "?" + query, reader)
-                .filter(ServiceCalls.Response::isOk)
+                .filter(ServiceClient.Response::isOk)
                 .map(answer -> send(exchange, answer))
                 .onErrorComplete(QuotaExceededException.class)
                 .onErrorReturn(Mono.defer(exchange::unavailable))
@@ -66,7 +66,7 @@ class MicroCacheRoute implements DirectRoute {
                 .flatMap(response -> response);
     }
 
-    private static Mono<Void> send(NettyExchange exchange, ServiceCalls.Response answer) {
+    private static Mono<Void> send(NettyExchange exchange, ServiceClient.Response answer) {
         exchange.responseHeaders().setContentType(MediaType.APPLICATION_JSON);
         exchange.responseHeaders().setCacheControl("no-store");
         return exchange.send(answer.status(), answer.body().getBytes(UTF_8));

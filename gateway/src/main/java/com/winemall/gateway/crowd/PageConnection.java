@@ -113,7 +113,7 @@ final class PageConnection {
     }
 
     /// Sends the change of an order, a coupon or a position, unless the page has a newer one.
-    synchronized void send(OrderFeed.Update update) {
+    synchronized void send(OrderFeedClient.Update update) {
         var known = versions.get(update.subject());
         if (known != null && known >= update.version()) {
             return;

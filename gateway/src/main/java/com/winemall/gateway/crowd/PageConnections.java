@@ -2,7 +2,7 @@ package com.winemall.gateway.crowd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.gateway.access.Revocations;
+import com.winemall.gateway.access.RevocationCache;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.Quotas;
@@ -35,7 +35,7 @@ import reactor.core.publisher.Flux;
 /// The registry of this gateway's WebSockets. A connection has its access token's permissions, and
 /// closes within a second or two of the token's expiry or revocation.
 @Component
-class PageConnections implements OrderFeed.Listener, SmartLifecycle {
+class PageConnections implements OrderFeedClient.Listener, SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(PageConnections.class);
 
@@ -54,17 +54,17 @@ class PageConnections implements OrderFeed.Listener, SmartLifecycle {
     private final Quota connections;
     private final Map<CloseReason, Counter> closed = new EnumMap<>(CloseReason.class);
     private final ConnectionSettings settings;
-    private final OrderFeed feed;
+    private final OrderFeedClient feed;
     private final Watches watches;
-    private final Revocations revocations;
+    private final RevocationCache revocations;
     private final Clock clock;
     private volatile Disposable checking = Disposables.disposed();
 
     PageConnections(
             ConnectionSettings settings,
-            OrderFeed feed,
+            OrderFeedClient feed,
             Watches watches,
-            Revocations revocations,
+            RevocationCache revocations,
             Quotas quotas,
             MeterRegistry meters,
             Clock clock) {
@@ -180,7 +180,7 @@ class PageConnections implements OrderFeed.Listener, SmartLifecycle {
     }
 
     @Override
-    public void changed(OrderFeed.Update update) {
+    public void changed(OrderFeedClient.Update update) {
         // Unlike `get`, `computeIfPresent` waits while a page of this customer is being added. This
         // update may contain the current orders that the new page has subscribed to.
         byCustomer.computeIfPresent(

@@ -1,6 +1,6 @@
 package com.winemall.gateway.crowd;
 
-import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
@@ -53,10 +53,10 @@ class RenewalQueue {
     private final Semaphore turns = new Semaphore(BATCHES_AT_ONCE);
     private final Thread sender =
             Thread.ofPlatform().name("renewals").daemon().unstarted(this::sendAll);
-    private final ServiceCalls calls;
+    private final ServiceClient calls;
     private final JsonMapper json;
 
-    RenewalQueue(ServiceCalls calls, JsonMapper json) {
+    RenewalQueue(ServiceClient calls, JsonMapper json) {
         this.calls = calls;
         this.json = json;
     }
@@ -125,7 +125,7 @@ class RenewalQueue {
                 .subscribe(null, failure -> fail(batch, failure));
     }
 
-    private void answer(List<Waiting> batch, ServiceCalls.Response response) {
+    private void answer(List<Waiting> batch, ServiceClient.Response response) {
         if (!response.isOk()) {
             throw new IllegalStateException(USERS + " answered " + response.status());
         }

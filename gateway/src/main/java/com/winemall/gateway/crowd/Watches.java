@@ -1,6 +1,6 @@
 package com.winemall.gateway.crowd;
 
-import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.Quotas;
 import jakarta.annotation.PostConstruct;
@@ -223,7 +223,7 @@ class Watches {
 
         /// Publishes the response as the latest state. A 404 becomes a frame without a body, which
         /// makes the page fetch the error itself. Other errors are ignored.
-        private void take(ServiceCalls.Response answer) {
+        private void take(ServiceClient.Response answer) {
             if (answer.isOk()) {
                 isUnknown = false;
                 broadcast.publish(frame(",\"body\":" + answer.body()));

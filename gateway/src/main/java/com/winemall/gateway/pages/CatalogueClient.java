@@ -1,7 +1,7 @@
 package com.winemall.gateway.pages;
 
 import com.winemall.gateway.crowd.MicroCache;
-import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
@@ -31,9 +31,9 @@ class CatalogueClient {
     private static final int PAGE_SIZE = 100;
 
     private final MicroCache cache;
-    private final ServiceCalls calls;
+    private final ServiceClient calls;
 
-    CatalogueClient(MicroCache cache, ServiceCalls calls) {
+    CatalogueClient(MicroCache cache, ServiceClient calls) {
         this.cache = cache;
         this.calls = calls;
     }
@@ -119,7 +119,7 @@ class CatalogueClient {
         return parsed(calls.get(upstream, path, Map.of())).map(page -> page.path("content"));
     }
 
-    private static Mono<JsonNode> parsed(Mono<ServiceCalls.Response> call) {
+    private static Mono<JsonNode> parsed(Mono<ServiceClient.Response> call) {
         return call.timeout(TIMEOUT)
                 .filter(answer -> !answer.isUnknown())
                 .flatMap(answer ->

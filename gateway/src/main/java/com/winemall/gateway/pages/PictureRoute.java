@@ -16,9 +16,9 @@ import reactor.netty.http.server.HttpServerRequest;
 @Component
 class PictureRoute implements DirectRoute {
 
-    private final PublishedFiles published;
+    private final PublishedFileCache published;
 
-    PictureRoute(PublishedFiles published) {
+    PictureRoute(PublishedFileCache published) {
         this.published = published;
     }
 
@@ -46,7 +46,7 @@ class PictureRoute implements DirectRoute {
                 .flatMap(response -> response);
     }
 
-    private static Mono<Void> send(NettyExchange exchange, PublishedFiles.Picture picture) {
+    private static Mono<Void> send(NettyExchange exchange, PublishedFileCache.Picture picture) {
         exchange.responseHeaders().set(HttpHeaders.CONTENT_TYPE, picture.type());
         exchange.responseHeaders().setCacheControl(ShopController.FOREVER);
         return exchange.send(HttpStatus.OK.value(), picture.content());

@@ -1,7 +1,7 @@
 package com.winemall.gateway.pages;
 
 import com.winemall.gateway.crowd.MicroCache;
-import com.winemall.gateway.routing.ServiceCalls;
+import com.winemall.gateway.routing.ServiceClient;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
@@ -86,7 +86,7 @@ class Preloads {
             missing.add(path);
         }
         return cache.getRecent(path, member)
-                .filter(ServiceCalls.Response::isOk)
+                .filter(ServiceClient.Response::isOk)
                 .map(answer -> new Answer(path, answer.body()))
                 .onErrorComplete()
                 .flux();

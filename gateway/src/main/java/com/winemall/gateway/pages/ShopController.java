@@ -35,13 +35,13 @@ class ShopController {
     private final LegalFiles terms;
     private final LegalFiles privacy;
     private final CurrentSettings settings;
-    private final PublishedFiles published;
+    private final PublishedFileCache published;
     private final Supplier<ShopView> view;
 
     ShopController(
             ShopProperties properties,
             CurrentSettings settings,
-            PublishedFiles published,
+            PublishedFileCache published,
             TrialMode trial) {
         this.settings = settings;
         this.published = published;

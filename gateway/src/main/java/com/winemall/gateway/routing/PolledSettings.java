@@ -36,13 +36,13 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
     /// Bounds the wait at startup, because the gateway must start even if every service is down.
     private static final Duration FIRST_READ_MAX = Duration.ofSeconds(10);
 
-    private final ServiceCalls calls;
+    private final ServiceClient calls;
     private final ShopSettings initial;
     private final AtomicBoolean isFailing = new AtomicBoolean();
     private volatile ShopSettings current;
     private Disposable reading = Disposables.disposed();
 
-    PolledSettings(ServiceCalls calls, Environment environment) {
+    PolledSettings(ServiceClient calls, Environment environment) {
         this.calls = calls;
         this.initial = InitialSettings.of(environment);
         this.current = initial;

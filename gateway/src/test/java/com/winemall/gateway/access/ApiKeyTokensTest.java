@@ -2,7 +2,7 @@ package com.winemall.gateway.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.gateway.routing.ServiceCalls.Response;
+import com.winemall.gateway.routing.ServiceClient.Response;
 import com.winemall.tokens.KeyExchange;
 import java.time.Duration;
 import java.util.ArrayList;

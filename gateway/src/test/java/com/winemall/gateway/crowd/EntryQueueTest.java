@@ -3,7 +3,7 @@ package com.winemall.gateway.crowd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.gateway.crowd.EntryBatches.Outcomes;
+import com.winemall.gateway.crowd.EntryBatchClient.Outcomes;
 import com.winemall.gateway.crowd.EntryQueue.Waiting;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -163,7 +163,7 @@ class EntryQueueTest {
         }
     }
 
-    private final class ScriptedService extends EntryBatches {
+    private final class ScriptedService extends EntryBatchClient {
 
         ScriptedService() {
             super(null, JsonMapper.shared(), new SimpleMeterRegistry());

@@ -1,6 +1,6 @@
 package com.winemall.firstcome;
 
-import com.winemall.firstcome.admission.AccountDeletions;
+import com.winemall.firstcome.admission.AccountDeletionJob;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.firstcome.admission.DirtyPools;
@@ -17,7 +17,7 @@ import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.proof.AdmissionLog;
 import com.winemall.firstcome.proof.AdmissionReceipts;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.upkeep.ConsistencyMonitor;
 import com.winemall.firstcome.upkeep.LostAdmissions;
@@ -25,8 +25,8 @@ import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.PoolReconciler;
 import com.winemall.firstcome.upkeep.PoolRepair;
 import com.winemall.firstcome.upkeep.Pools;
-import com.winemall.firstcome.upkeep.ReconcilerWorker;
-import com.winemall.redis.Redis;
+import com.winemall.firstcome.upkeep.PoolReconciliationJob;
+import com.winemall.redis.FailoverRedisClient;
 import com.winemall.redis.RedisConfiguration;
 import com.winemall.starter.ServiceAutoConfiguration;
 import com.winemall.starter.monitoring.ServerClock;
@@ -52,7 +52,7 @@ import org.springframework.context.annotation.Import;
     AdmissionService.class,
     Admissions.class,
     ConsistencyMonitor.class,
-    AccountDeletions.class,
+    AccountDeletionJob.class,
     DirtyPools.class,
     EntryBatches.class,
     EntryWriter.class,
@@ -64,10 +64,10 @@ import org.springframework.context.annotation.Import;
     PoolAudits.class,
     PoolReconciler.class,
     PoolRepair.class,
-    PoolScripts.class,
+    PoolScriptClient.class,
     Pools.class,
     WaitlistGauge.class,
-    ReconcilerWorker.class,
+    PoolReconciliationJob.class,
     RedisConfiguration.class,
     StatisticsRecorder.class,
     Watermarks.class
@@ -81,7 +81,7 @@ public class FirstComeAutoConfiguration {
 
     /// Pools open and close by the Redis clock. In cluster mode, any node may respond.
     @Bean
-    ServerClock redisClock(Redis redis) {
+    ServerClock redisClock(FailoverRedisClient redis) {
         return new ServerClock(
                 "Redis",
                 () -> {
@@ -94,7 +94,7 @@ public class FirstComeAutoConfiguration {
     /// This is a part of `/actuator/health`, but of neither probe: all instances lose Redis
     /// together, and orders and payments do not need it.
     @Bean
-    HealthIndicator redisHealthIndicator(Redis redis) {
+    HealthIndicator redisHealthIndicator(FailoverRedisClient redis) {
         return () -> (redis.isUp() ? Health.up() : Health.down()).build();
     }
 }

@@ -16,7 +16,7 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.SignedJWT;
-import com.winemall.firstcome.admission.AccountDeletions;
+import com.winemall.firstcome.admission.AccountDeletionJob;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.firstcome.admission.DirtyPools;
@@ -40,7 +40,7 @@ import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.proof.AdmissionLog;
 import com.winemall.firstcome.proof.AdmissionReceipts;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.RedisPool;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.redis.Watermarks.Watermark;
@@ -48,8 +48,8 @@ import com.winemall.firstcome.upkeep.ConsistencyMonitor;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.PoolReconciler;
 import com.winemall.firstcome.upkeep.Pools;
-import com.winemall.firstcome.upkeep.ReconcilerWorker;
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.firstcome.upkeep.PoolReconciliationJob;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -98,7 +98,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ServiceTest
 class AdmissionServiceIT {
 
-    @Autowired private Housekeeping housekeeping;
+    @Autowired private HousekeepingJob housekeeping;
     @Autowired private JdbcAdmissionRepository stored;
     @Autowired private Watermarks watermarks;
     private final AdmissionService service;
@@ -114,9 +114,9 @@ class AdmissionServiceIT {
     private final TransactionOperations transaction;
     private final MeterRegistry meters;
     private final JdbcPoolRepository rows;
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final FirstComeLimits limits;
-    private final AccountDeletions deletions;
+    private final AccountDeletionJob deletions;
     private final UUID gateway = UUID.randomUUID();
     private final List<UUID> opened = new ArrayList<>();
 
@@ -134,9 +134,9 @@ class AdmissionServiceIT {
             TransactionOperations transaction,
             MeterRegistry meters,
             JdbcPoolRepository rows,
-            PoolScripts scripts,
+            PoolScriptClient scripts,
             FirstComeLimits limits,
-            AccountDeletions deletions) {
+            AccountDeletionJob deletions) {
         this.service = service;
         this.pools = pools;
         this.admissions = admissions;
@@ -365,7 +365,7 @@ class AdmissionServiceIT {
         var pool = open(TestPools.withWaitlist(1));
         await().atMost(TIMEOUT).until(() -> scripts.read(pool).state(), "OPEN"::equals);
         var clicks =
-                TestPools.people(2 * PoolScripts.CHUNK + 1).stream()
+                TestPools.people(2 * PoolScriptClient.CHUNK + 1).stream()
                         .map(TestPools::arrival)
                         .toList();
 
@@ -780,7 +780,7 @@ class AdmissionServiceIT {
         var id = UUID.randomUUID();
         var lottery = lotteries.create(id);
         var pool = open(new PoolTerms(id, 5, 1, true, 0, opening, null));
-        var early = TestPools.people(PoolScripts.CHUNK + 20);
+        var early = TestPools.people(PoolScriptClient.CHUNK + 20);
         var arrivals = early.stream().map(it -> arrivedAt(it, justBefore)).toList();
 
         assertThat(service.attempt(pool, arrivals))
@@ -925,7 +925,7 @@ class AdmissionServiceIT {
     @Test
     void a_waitlist_is_served_to_its_end_after_a_crash_in_between() {
         var pool = open(withWaitlist(1));
-        int waiting = PoolScripts.CHUNK + 20;
+        int waiting = PoolScriptClient.CHUNK + 20;
         enterInBatches(pool, people(1 + waiting));
 
         rows.resize(pool, waiting);
@@ -1215,7 +1215,7 @@ class AdmissionServiceIT {
                     }
                 };
         var worker =
-                new ReconcilerWorker(
+                new PoolReconciliationJob(
                         new DirtyPools(),
                         rows,
                         stored,

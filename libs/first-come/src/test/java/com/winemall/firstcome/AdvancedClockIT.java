@@ -15,7 +15,7 @@ import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolStatistics.Second;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.redis.Watermarks.Watermark;
 import com.winemall.firstcome.upkeep.Pools;
@@ -41,7 +41,7 @@ class AdvancedClockIT {
     @Autowired private AdmissionService service;
     @Autowired private JdbcAdmissionRepository stored;
     @Autowired private Pools pools;
-    @Autowired private PoolScripts scripts;
+    @Autowired private PoolScriptClient scripts;
     @Autowired private Watermarks watermarks;
     @Autowired private StatisticsRecorder statistics;
 

@@ -24,7 +24,7 @@ import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.redis.Watermarks.Watermark;
 import com.winemall.firstcome.upkeep.PoolAudits;
@@ -59,7 +59,7 @@ class ItemsIT {
     @Autowired private JdbcAdmissionRepository stored;
     @Autowired private Pools pools;
     @Autowired private PoolAudits audits;
-    @Autowired private PoolScripts scripts;
+    @Autowired private PoolScriptClient scripts;
     @Autowired private PoolReconciler reconciler;
     @Autowired private EntryWriter writer;
     @Autowired private StatisticsRecorder statistics;

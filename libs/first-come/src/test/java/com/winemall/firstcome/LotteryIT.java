@@ -5,7 +5,7 @@ import static com.winemall.firstcome.TestPools.awaitDrawsAfterRebuild;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.firstcome.admission.AccountDeletions;
+import com.winemall.firstcome.admission.AccountDeletionJob;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.firstcome.pool.Admission;
@@ -19,7 +19,7 @@ import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.redis.PoolKeys;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.redis.Watermarks.Watermark;
 import com.winemall.firstcome.upkeep.PoolReconciler;
@@ -51,12 +51,12 @@ class LotteryIT {
     @Autowired private Admissions admissions;
     @Autowired private JdbcAdmissionRepository stored;
     @Autowired private Pools pools;
-    @Autowired private PoolScripts scripts;
+    @Autowired private PoolScriptClient scripts;
     @Autowired private PoolReconciler reconciler;
     @Autowired private LotteryRepository lotteries;
     @Autowired private LotRepository lots;
     @Autowired private Watermarks watermarks;
-    @Autowired private AccountDeletions deletions;
+    @Autowired private AccountDeletionJob deletions;
     @Autowired private TestShop.Owner owner;
     @Autowired private TransactionOperations transaction;
     @Autowired private JdbcClient jdbc;
@@ -120,8 +120,8 @@ class LotteryIT {
 
     @Test
     void a_draw_that_redis_loses_halfway_goes_on_in_the_order_of_the_lots() {
-        open(PoolScripts.CHUNK + 5);
-        var people = withLots(PoolScripts.CHUNK + 10);
+        open(PoolScriptClient.CHUNK + 5);
+        var people = withLots(PoolScriptClient.CHUNK + 10);
 
         // The instance that has drawn the first part crashes before its commit.
         assertThat(scripts.draw(pool, null)).isNotEmpty();
@@ -131,7 +131,7 @@ class LotteryIT {
         awaitDrawsAfterRebuild(scripts, pool);
 
         assertThat(latecomer()).isEqualTo(new AdmissionResult.SoldOut());
-        assertThat(winners()).isEqualTo(people.subList(0, PoolScripts.CHUNK + 5));
+        assertThat(winners()).isEqualTo(people.subList(0, PoolScriptClient.CHUNK + 5));
     }
 
     @Test

@@ -15,10 +15,10 @@ import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.StreamEntry.Change;
 import com.winemall.firstcome.pool.StreamEntry.Changed;
 import com.winemall.firstcome.pool.UnsyncedEnd;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.RedisPool;
 import com.winemall.firstcome.redis.ScriptReply;
-import com.winemall.redis.Redis;
+import com.winemall.redis.FailoverRedisClient;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.time.Duration;
@@ -53,17 +53,17 @@ class ScriptsAgainstModelIT {
     private static final int CALLS = 200;
 
     private static LettuceConnectionFactory connections;
-    private static Redis redis;
-    private static PoolScripts scripts;
+    private static FailoverRedisClient redis;
+    private static PoolScriptClient scripts;
 
     @BeforeAll
     static void connect() {
         connections = new LettuceConnectionFactory("127.0.0.1", Backends.get().redisPort());
         connections.afterPropertiesSet();
         connections.start();
-        redis = new Redis(connections);
+        redis = new FailoverRedisClient(connections);
         redis.start();
-        scripts = new PoolScripts(redis, UUID::randomUUID, FirstComeLimits.DEFAULT);
+        scripts = new PoolScriptClient(redis, UUID::randomUUID, FirstComeLimits.DEFAULT);
     }
 
     @AfterAll
@@ -87,7 +87,7 @@ class ScriptsAgainstModelIT {
     void an_outage_between_two_scripts_keeps_the_decisions_of_the_first() {
         var calls = new AtomicInteger();
         var failing =
-                new Redis(connections) {
+                new FailoverRedisClient(connections) {
                     @Override
                     public List<Object> run(
                             RedisScript<?> script, List<String> keys, String... arguments) {
@@ -98,14 +98,14 @@ class ScriptsAgainstModelIT {
                     }
                 };
         var clicks =
-                TestPools.people(3 * PoolScripts.CHUNK).stream().map(TestPools::arrival).toList();
+                TestPools.people(3 * PoolScriptClient.CHUNK).stream().map(TestPools::arrival).toList();
 
         var entered =
-                new PoolScripts(failing, UUID::randomUUID, FirstComeLimits.DEFAULT)
+                new PoolScriptClient(failing, UUID::randomUUID, FirstComeLimits.DEFAULT)
                         .enter(new Game(0).poolId, clicks, null, UUID::toString, () -> "seed");
 
-        assertThat(entered.entries()).hasSize(PoolScripts.CHUNK);
-        assertThat(entered.replies().subList(PoolScripts.CHUNK, clicks.size()))
+        assertThat(entered.entries()).hasSize(PoolScriptClient.CHUNK);
+        assertThat(entered.replies().subList(PoolScriptClient.CHUNK, clicks.size()))
                 .allMatch(it -> it.text(0).equals("NOT_READY"));
     }
 

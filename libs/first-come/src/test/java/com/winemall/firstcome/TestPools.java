@@ -9,7 +9,7 @@ import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.test.TestClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +92,7 @@ final class TestPools {
 
     /// Waits for a rebuild, and then passes the two seconds in which a rebuilt pool draws no lots
     /// because it waits for the reports of the gateways.
-    static void awaitDrawsAfterRebuild(PoolScripts scripts, UUID pool) {
+    static void awaitDrawsAfterRebuild(PoolScriptClient scripts, UUID pool) {
         await().atMost(TIMEOUT)
                 .until(() -> scripts.read(pool), it -> it.sameRun() && it.state().equals("OPEN"));
         TestClock.RUNNING.advance(Duration.ofSeconds(2));

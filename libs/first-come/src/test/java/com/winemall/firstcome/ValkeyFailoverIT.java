@@ -18,7 +18,7 @@ import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.firstcome.redis.Watermarks.Watermark;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
-import com.winemall.redis.Redis;
+import com.winemall.redis.FailoverRedisClient;
 import com.winemall.starter.Outage;
 import com.winemall.test.ReplicatedValkey;
 import com.winemall.test.ReplicatedValkey.Mode;
@@ -151,7 +151,7 @@ class ValkeyFailoverIT {
         @Autowired private PoolAudits audits;
         @Autowired private LotteryRepository lotteries;
         @Autowired private Watermarks watermarks;
-        @Autowired private Redis redis;
+        @Autowired private FailoverRedisClient redis;
 
         final UUID pool = UUID.randomUUID();
         final String key = PoolKeys.of(pool.toString(), "pool");

@@ -10,17 +10,17 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/// Provides [Redis] to an application that imports this class. Spring Boot builds the client from
+/// Provides [FailoverRedisClient] to an application that imports this class. Spring Boot builds the client from
 /// the settings `spring.data.redis`.
 @Configuration(proxyBeanMethods = false)
 public class RedisConfiguration {
 
     @Bean
-    Redis redis(LettuceConnectionFactory factory) {
-        return new Redis(factory);
+    FailoverRedisClient redis(LettuceConnectionFactory factory) {
+        return new FailoverRedisClient(factory);
     }
 
-    /// [Redis] replaces a lost connection. Commands run at most once: Lettuce's auto-reconnect
+    /// [FailoverRedisClient] replaces a lost connection. Commands run at most once: Lettuce's auto-reconnect
     /// would replay pending commands, and a script could then run twice.
     @Bean
     LettuceClientOptionsBuilderCustomizer commandsAtMostOnce() {
@@ -34,11 +34,11 @@ public class RedisConfiguration {
     @Bean
     @Order(0)
     LettuceClientOptionsBuilderCustomizer redisCommandTimeout() {
-        return options -> options.timeoutOptions(TimeoutOptions.enabled(Redis.COMMAND_TIMEOUT));
+        return options -> options.timeoutOptions(TimeoutOptions.enabled(FailoverRedisClient.COMMAND_TIMEOUT));
     }
 
     @Bean
-    MeterBinder redisGauge(Redis redis) {
+    MeterBinder redisGauge(FailoverRedisClient redis) {
         return meters ->
                 Gauge.builder("winemall.redis.up", () -> redis.isUp() ? 1 : 0)
                         .description(

@@ -11,7 +11,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.embedded.KafkaCluster;
-import com.winemall.starter.database.dataloss.PublishedHeartbeats;
+import com.winemall.starter.database.dataloss.HeartbeatTopicClient;
 import com.winemall.starter.messaging.MessagePublisher;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
@@ -131,7 +131,7 @@ class KafkaClusterIT {
             soon().untilAsserted(() -> assertThat(records(REPLIES, 0, 1)).isPositive());
             soon().untilAsserted(() ->
                     assertThat(
-                                    service.getBean(PublishedHeartbeats.class)
+                                    service.getBean(HeartbeatTopicClient.class)
                                             .dataLossesOf(List.of("early-service")))
                             .containsKey("early-service"));
             assertThat(records(COMMANDS + ".notes.dlt", 0, 1)).isZero();

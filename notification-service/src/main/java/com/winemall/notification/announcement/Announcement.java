@@ -38,7 +38,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
     @Enumerated(EnumType.STRING)
     private @Nullable StopReason stopReason;
 
-    /// When [AnnouncementSender] takes its next step; null if there is none.
+    /// When [AnnouncementJob] takes its next step; null if there is none.
     private @Nullable Instant dueAt;
 
     @JdbcTypeCode(SqlTypes.JSON)

@@ -4,7 +4,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
-import com.winemall.notification.lookup.Lookups;
+import com.winemall.notification.lookup.LookupClient;
 import com.winemall.notification.lookup.SaleContents;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.ProblemException;
@@ -17,9 +17,9 @@ import org.springframework.stereotype.Component;
 @Component
 class AnnouncementContents {
 
-    private final Lookups lookups;
+    private final LookupClient lookups;
 
-    AnnouncementContents(Lookups lookups) {
+    AnnouncementContents(LookupClient lookups) {
         this.lookups = lookups;
     }
 

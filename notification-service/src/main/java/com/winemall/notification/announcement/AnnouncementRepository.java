@@ -9,7 +9,7 @@ import org.springframework.data.domain.Pageable;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.repository.Repository;
 
-/// The announcements. [AnnouncementSender] leases those that are due with SQL.
+/// The announcements. [AnnouncementJob] leases those that are due with SQL.
 public interface AnnouncementRepository extends Repository<Announcement, UUID> {
 
     Optional<Announcement> findOneById(UUID id);

@@ -94,7 +94,7 @@ class CustomerRepository {
                 .param("tokens", ofConsent(customers, AdvertisingDecision::unsubscribeToken))
                 .param(
                         "renewals",
-                        ofConsent(customers, consent -> ConsentRenewals.next(consent.at(), now)))
+                        ofConsent(customers, consent -> ConsentRenewalJob.next(consent.at(), now)))
                 .query(row -> {
                     var id = new CustomerId(row.getObject("id", UUID.class));
                     (row.getBoolean("has_left") ? left : reachable).add(id);

@@ -10,7 +10,7 @@ import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.staff.AdministratorNotices;
+import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.settings.Languages;
 import com.winemall.tokens.Role;
 import java.util.List;
@@ -23,12 +23,12 @@ import org.springframework.stereotype.Component;
 @Component
 class LinkListener extends MailListener<LinkRequest> {
 
-    private final AdministratorNotices notices;
+    private final AdministratorNoticeJob notices;
     private final MailRepository mails;
     private final CustomerRepository customers;
 
     LinkListener(
-            AdministratorNotices notices,
+            AdministratorNoticeJob notices,
             MailRepository mails,
             CustomerRepository customers,
             MailRetention retention) {

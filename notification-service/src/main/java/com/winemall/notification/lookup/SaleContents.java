@@ -24,7 +24,7 @@ public final class SaleContents {
 
     /// Returns the sale's wines at its prices. Do not call this in a transaction, because it calls
     /// product-service.
-    public static List<NoticeMail.ShownWine> shown(SaleLookup sale, Lookups lookups) {
+    public static List<NoticeMail.ShownWine> shown(SaleLookup sale, LookupClient lookups) {
         return sale.items().stream()
                 .flatMap(item -> lookups.wine(item.productId()).map(it -> shown(it, item)).stream())
                 .toList();

@@ -46,7 +46,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
     private final OrderWebhooks webhooks;
     private final MailRepository mails;
     private final OrderReminderRepository reminders;
-    private final WinnersMails winners;
+    private final WinnerMailReportJob winners;
     private final MailQueryRepository queries;
     private final RestockNotices notices;
     private final CurrentSettings shop;
@@ -57,7 +57,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
             OrderWebhooks webhooks,
             MailRepository mails,
             OrderReminderRepository reminders,
-            WinnersMails winners,
+            WinnerMailReportJob winners,
             MailQueryRepository queries,
             RestockNotices notices,
             CurrentSettings shop,

@@ -2,7 +2,7 @@ package com.winemall.notification.reminder;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.lookup.Lookups;
+import com.winemall.notification.lookup.LookupClient;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
@@ -29,10 +29,10 @@ class ReminderController {
     private static final String PATH = "/api/events/{id}/reminder";
 
     private final ReminderRepository reminders;
-    private final Lookups lookups;
+    private final LookupClient lookups;
     private final Clock clock;
 
-    ReminderController(ReminderRepository reminders, Lookups lookups, Clock clock) {
+    ReminderController(ReminderRepository reminders, LookupClient lookups, Clock clock) {
         this.reminders = reminders;
         this.lookups = lookups;
         this.clock = clock;

@@ -3,7 +3,7 @@ package com.winemall.notification.reminder;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.lookup.Lookups;
+import com.winemall.notification.lookup.LookupClient;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.api.SaleLookup;
@@ -35,7 +35,7 @@ public class RushGauges implements RetentionPolicyProvider {
 
     private final JdbcClient jdbc;
     private final ReminderRepository reminders;
-    private final Lookups lookups;
+    private final LookupClient lookups;
     private final MailSettings mails;
     private final CurrentSettings shop;
     private final Clock clock;
@@ -45,7 +45,7 @@ public class RushGauges implements RetentionPolicyProvider {
     RushGauges(
             JdbcClient jdbc,
             ReminderRepository reminders,
-            Lookups lookups,
+            LookupClient lookups,
             MailSettings mails,
             CurrentSettings shop,
             Clock clock,

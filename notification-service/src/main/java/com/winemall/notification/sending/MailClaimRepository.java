@@ -37,7 +37,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 class MailClaimRepository implements RetentionPolicyProvider {
 
-    /// Claims are made every 250 ms (see [MailSender]). Slots are assigned far enough ahead to last
+    /// Claims are made every 250 ms (see [MailDeliveryJob]). Slots are assigned far enough ahead to last
     /// until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 

@@ -50,6 +50,6 @@ class MailCommits {
                 },
                 BATCH_MAX,
                 LINGER,
-                MailSender.CALLS_MAX);
+                MailDeliveryJob.CALLS_MAX);
     }
 }

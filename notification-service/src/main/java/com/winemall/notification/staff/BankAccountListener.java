@@ -13,9 +13,9 @@ import org.springframework.stereotype.Component;
 @Component
 class BankAccountListener extends MailListener<SettingsChanged> {
 
-    private final AdministratorNotices notices;
+    private final AdministratorNoticeJob notices;
 
-    BankAccountListener(AdministratorNotices notices, MailRetention retention) {
+    BankAccountListener(AdministratorNoticeJob notices, MailRetention retention) {
         super(Topics.ORDER_SETTINGS, "bank-account", retention);
         this.notices = notices;
     }

@@ -3,7 +3,7 @@ package com.winemall.notification.webhook;
 import com.winemall.contracts.SecurityChange;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.content.StaffMail.SecurityNotice;
-import com.winemall.notification.staff.AdministratorNotices;
+import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.WebhookSignatures;
@@ -42,7 +42,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/webhooks")
 class WebhookEndpointController {
 
-    private final AdministratorNotices notices;
+    private final AdministratorNoticeJob notices;
     private final Clock clock;
     private final WebhookEndpointRepository endpoints;
     private final WebhookDeliveryRepository deliveries;
@@ -51,7 +51,7 @@ class WebhookEndpointController {
     private final IdGenerator ids;
 
     WebhookEndpointController(
-            AdministratorNotices notices,
+            AdministratorNoticeJob notices,
             Clock clock,
             WebhookEndpointRepository endpoints,
             WebhookDeliveryRepository deliveries,

@@ -111,7 +111,7 @@ class InvoiceMailsIT {
     void an_order_service_that_hangs_holds_up_neither_other_mails_nor_many_threads() {
         saveCustomer(1, false);
         SERVICES.invoicesAnswer = new CompletableFuture<>();
-        int invoices = InvoiceFiles.CALLS_MAX + 2;
+        int invoices = InvoiceFileClient.CALLS_MAX + 2;
         for (int number = 1; number <= invoices; number++) {
             issue(Integer.toString(number), null);
         }

@@ -26,7 +26,7 @@ import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.SendResult;
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
@@ -416,7 +416,7 @@ class MailRepositoryIT {
         TestClock.RUNNING.advance(Duration.ofHours(25));
         settle("new");
 
-        new Housekeeping(List.of(), database.jdbc, TestClock.RUNNING).tidy(database.reminders);
+        new HousekeepingJob(List.of(), database.jdbc, TestClock.RUNNING).tidy(database.reminders);
 
         assertThat(database.jdbc.sql("select cause from settled_cause").query(String.class).list())
                 .containsExactly("new");

@@ -10,10 +10,10 @@ import org.springframework.transaction.support.TransactionOperations;
 @TestComponent
 public class MailSending {
 
-    private final MailSender sender;
+    private final MailDeliveryJob sender;
     private final TransactionOperations transaction;
 
-    MailSending(MailSender sender, TransactionOperations transaction) {
+    MailSending(MailDeliveryJob sender, TransactionOperations transaction) {
         this.sender = sender;
         this.transaction = transaction;
     }

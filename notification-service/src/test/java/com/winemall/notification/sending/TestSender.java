@@ -25,7 +25,7 @@ final class TestSender implements AutoCloseable {
     static {
         // One line for each mail, and tests send many.
         LoggingSystem.get(TestSender.class.getClassLoader())
-                .setLogLevel(MailSender.class.getName(), LogLevel.OFF);
+                .setLogLevel(MailDeliveryJob.class.getName(), LogLevel.OFF);
     }
 
     final MeterRegistry meters = new SimpleMeterRegistry();
@@ -34,7 +34,7 @@ final class TestSender implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final GroupCommit<ClaimedMail, Boolean> starts;
     private final GroupCommit<Attempt, Boolean> results;
-    private final MailSender sender;
+    private final MailDeliveryJob sender;
 
     private TestSender(
             MailDatabase database,
@@ -43,11 +43,11 @@ final class TestSender implements AutoCloseable {
             EmailGateway gateway,
             MailSettings settings) {
         var metrics = new MailMetrics(meters);
-        var sweeper = new MailSweeper(database.recipients, mails, metrics);
+        var sweeper = new MailSweepJob(database.recipients, mails, metrics);
         starts = MailCommits.mailStarts(mails);
         results = MailCommits.mailResults(mails);
         sender =
-                new MailSender(
+                new MailDeliveryJob(
                         mails,
                         writer,
                         _ -> List.of(),

@@ -38,14 +38,14 @@ class SecurityNoticesIT {
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
-    private final AdministratorNotices notices;
+    private final AdministratorNoticeJob notices;
     private final MailSending sending;
     private final CustomerId administrator = register("en");
 
     SecurityNoticesIT(
             @LocalServerPort int port,
             JdbcClient jdbc,
-            AdministratorNotices notices,
+            AdministratorNoticeJob notices,
             MailSending sending) {
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.jdbc = jdbc;

@@ -11,7 +11,7 @@ import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.notification.mail.MailDatabase;
-import com.winemall.notification.staff.AdministratorNotices;
+import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.notification.webhook.Attempt.Result;
 import com.winemall.notification.webhook.WebhookDelivery.Status;
 import com.winemall.settings.ServiceKeys;
@@ -53,17 +53,17 @@ class WebhooksIT {
     private final WebhookDeliveryRepository deliveries = new WebhookDeliveryRepository(database.jdbc, JsonMapper.shared(), clock);
     private final OrderWebhooks orders = new OrderWebhooks(endpoints, deliveries);
     private final WebhookClient client = new WebhookClient(new WebhookSettings(LOOPBACK, false));
-    private final WebhookSender sender =
-            new WebhookSender(
+    private final WebhookDeliveryJob sender =
+            new WebhookDeliveryJob(
                     endpoints,
                     deliveries,
                     client,
-                    new AdministratorNotices(
+                    new AdministratorNoticeJob(
                             null, database.mails, database.transaction, database.jdbc),
                     database.transaction,
                     clock);
-    private final SnapshotTimer snapshots =
-            new SnapshotTimer(
+    private final SnapshotJob snapshots =
+            new SnapshotJob(
                     null,
                     deliveries,
                     database.jdbc,
@@ -368,7 +368,7 @@ class WebhooksIT {
                     WebhookType.STOCK_CHANGED,
                     List.of(other, new WineStock(wine, "A-1", 200, available)));
             assertThat(dueSnapshots()).isEmpty();
-            clock.advance(SnapshotTimer.PERIOD);
+            clock.advance(SnapshotJob.PERIOD);
         }
         send();
         assertThat(receiver.calls)
@@ -391,7 +391,7 @@ class WebhooksIT {
                 .list();
     }
 
-    private List<SnapshotTimer.Snapshot> dueSnapshots() {
+    private List<SnapshotJob.Snapshot> dueSnapshots() {
         return snapshots.lease(clock.instant(), snapshots.leaseEnd(), 2);
     }
 

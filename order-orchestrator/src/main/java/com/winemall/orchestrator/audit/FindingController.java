@@ -2,7 +2,7 @@ package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.Repair;
 import com.winemall.audit.Repairs;
-import com.winemall.orchestrator.audit.ServiceRepairs.OfferedRepairs;
+import com.winemall.orchestrator.audit.RepairClient.OfferedRepairs;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -51,10 +51,10 @@ class FindingController {
     private static final Logger log = LoggerFactory.getLogger(FindingController.class);
 
     private final AuditFindingRepository findings;
-    private final ServiceRepairs repairs;
+    private final RepairClient repairs;
     private final AuditResultRepository results;
 
-    FindingController(AuditFindingRepository findings, ServiceRepairs repairs, AuditResultRepository results) {
+    FindingController(AuditFindingRepository findings, RepairClient repairs, AuditResultRepository results) {
         this.findings = findings;
         this.repairs = repairs;
         this.results = results;

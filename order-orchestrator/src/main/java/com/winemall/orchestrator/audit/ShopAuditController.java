@@ -24,14 +24,14 @@ class ShopAuditController {
     private static final Problem NO_AUDITOR_SECRET =
             new Problem("NO_AUDITOR_SECRET", 409, "Audits cannot run in the background");
 
-    private final AuditSchedule schedule;
+    private final ScheduledAuditJob schedule;
     private final ShopAudit audit;
     private final AuditCheckpointRepository progress;
     private final AuditConclusion conclusion;
     private final AuditResultRepository results;
 
     ShopAuditController(
-            AuditSchedule schedule,
+            ScheduledAuditJob schedule,
             ShopAudit audit,
             AuditCheckpointRepository progress,
             AuditConclusion conclusion,

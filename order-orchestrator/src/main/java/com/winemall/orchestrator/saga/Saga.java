@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param definitionVersion the version of the [SagaDefinition] it started with
 /// @param startedSteps steps whose command was sent and that are not compensated yet, oldest first
 /// @param pending the command awaiting a reply
-/// @param dueAt the time at which [SagaTimer] fires unless a message arrives first
+/// @param dueAt the time at which [SagaTimeoutJob] fires unless a message arrives first
 /// @param answered the ID of the command whose reply was applied last
 /// @param discount the coupon discount, in minor units
 /// @param couponMinimum the redeemed coupon's minimum subtotal, in minor units

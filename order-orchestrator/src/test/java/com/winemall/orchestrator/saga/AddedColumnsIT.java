@@ -9,7 +9,7 @@ import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
 import com.winemall.orchestrator.saga.SagaMessage.ReplyReceived;
-import com.winemall.orchestrator.saga.kafka.EarlyReplies;
+import com.winemall.orchestrator.saga.kafka.EarlyReplyJob;
 import com.winemall.starter.messaging.Received;
 import com.winemall.test.AddedColumns;
 import com.winemall.test.TestClock;
@@ -29,7 +29,7 @@ class AddedColumnsIT {
     private final DataSource database;
     private final SagaHandler handler;
     private final OperatorHandler operators;
-    private final EarlyReplies earlyReplies;
+    private final EarlyReplyJob earlyReplies;
     private final SagaQueryRepository queries;
     private final TransactionOperations transaction;
     private final TestClock clock;
@@ -39,7 +39,7 @@ class AddedColumnsIT {
             DataSource database,
             SagaHandler handler,
             OperatorHandler operators,
-            EarlyReplies earlyReplies,
+            EarlyReplyJob earlyReplies,
             SagaQueryRepository queries,
             TransactionOperations transaction,
             TestClock clock) {

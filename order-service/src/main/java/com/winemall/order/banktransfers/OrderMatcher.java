@@ -7,7 +7,7 @@ import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
 import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.web.Caller;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,9 +28,9 @@ class OrderMatcher {
 
     private final OrderRepository orders;
     private final OrderListRepository list;
-    private final Members members;
+    private final MemberClient members;
 
-    OrderMatcher(OrderRepository orders, OrderListRepository list, Members members) {
+    OrderMatcher(OrderRepository orders, OrderListRepository list, MemberClient members) {
         this.orders = orders;
         this.list = list;
         this.members = members;

@@ -10,7 +10,7 @@ import com.winemall.order.invoices.document.InvoiceRenderer;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.PaymentMode;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.order.shop.ShippingStop;
 import com.winemall.settings.Invoicing;
 import com.winemall.settings.Messages;
@@ -45,7 +45,7 @@ class InvoiceIssuer {
     private final InvoiceTaskRepository tasks;
     private final InvoiceRepository invoices;
     private final OrderRepository orders;
-    private final Members members;
+    private final MemberClient members;
     private final ShippingStop stop;
     private final DataLosses dataLosses;
     private final Supplier<PaymentMode> mode;
@@ -59,7 +59,7 @@ class InvoiceIssuer {
             InvoiceTaskRepository tasks,
             InvoiceRepository invoices,
             OrderRepository orders,
-            Members members,
+            MemberClient members,
             ShippingStop stop,
             DataLosses dataLosses,
             Supplier<PaymentMode> mode,

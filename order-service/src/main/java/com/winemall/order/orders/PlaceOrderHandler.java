@@ -5,7 +5,7 @@ import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.shop.Holiday;
-import com.winemall.order.shop.Holidays;
+import com.winemall.order.shop.HolidayCache;
 import com.winemall.starter.database.commit.CommitOwner;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.database.commit.Linger;
@@ -48,14 +48,14 @@ public class PlaceOrderHandler implements CommitOwner {
     private final OrderLimits limits;
     private final GroupCommit<PlaceOrder, Outcome> commits;
     private final Set<IdempotencyKey> underWay = ConcurrentHashMap.newKeySet();
-    private final Holidays holidays;
+    private final HolidayCache holidays;
 
     PlaceOrderHandler(
             OrderBatches batches,
             IdempotencyKeyRepository answers,
             OrderLimits limits,
             TransactionOperations transaction,
-            Holidays holidays) {
+            HolidayCache holidays) {
         this.holidays = holidays;
         this.batches = batches;
         this.answers = answers;

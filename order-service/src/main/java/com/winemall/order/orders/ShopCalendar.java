@@ -2,7 +2,7 @@ package com.winemall.order.orders;
 
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.shop.Holiday;
-import com.winemall.order.shop.Holidays;
+import com.winemall.order.shop.HolidayCache;
 import java.time.Instant;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class ShopCalendar {
 
-    private final Holidays holidays;
+    private final HolidayCache holidays;
 
-    ShopCalendar(Holidays holidays) {
+    ShopCalendar(HolidayCache holidays) {
         this.holidays = holidays;
     }
 

@@ -3,8 +3,8 @@ package com.winemall.order.shop;
 import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.starter.LoadedAtStart;
 import com.winemall.starter.database.dataloss.DataLosses;
-import com.winemall.starter.database.dataloss.PublishedHeartbeats;
-import com.winemall.starter.database.dataloss.PublishedHeartbeats.DataLossState;
+import com.winemall.starter.database.dataloss.HeartbeatTopicClient;
+import com.winemall.starter.database.dataloss.HeartbeatTopicClient.DataLossState;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.util.HashSet;
@@ -31,12 +31,12 @@ public class DataLossGate extends LoadedAtStart {
     private static final String COUPONS = "coupon-service";
 
     private final DataLosses own;
-    private final PublishedHeartbeats published;
+    private final HeartbeatTopicClient published;
     private final Map<String, DataLossState> others = new ConcurrentHashMap<>();
     private volatile boolean isFailing;
     private volatile boolean hasReadOthers;
 
-    DataLossGate(DataLosses own, PublishedHeartbeats published) {
+    DataLossGate(DataLosses own, HeartbeatTopicClient published) {
         this.own = own;
         this.published = published;
     }

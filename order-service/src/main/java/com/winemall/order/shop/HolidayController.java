@@ -40,10 +40,10 @@ class HolidayController {
     /// This limit catches a mistyped year.
     private static final Duration AHEAD_MAX = Duration.ofDays(366);
 
-    private final Holidays holidays;
+    private final HolidayCache holidays;
     private final Clock clock;
 
-    HolidayController(Holidays holidays, Clock clock) {
+    HolidayController(HolidayCache holidays, Clock clock) {
         this.holidays = holidays;
         this.clock = clock;
     }

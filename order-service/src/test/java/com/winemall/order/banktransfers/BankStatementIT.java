@@ -26,8 +26,8 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.banktransfers.ProwideStatement.Kind;
 import com.winemall.order.banktransfers.ProwideStatement.Transfer;
-import com.winemall.order.sales.KnownMembers;
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.order.sales.InMemoryMemberClient;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -203,7 +203,7 @@ class BankStatementIT {
 
     @Test
     void a_name_and_an_amount_are_only_a_proposal_and_namesakes_get_none(
-            @Autowired KnownMembers members) {
+            @Autowired InMemoryMemberClient members) {
         var customers = List.of(shop.newCustomer(), shop.newCustomer(), shop.newCustomer());
         members.add(customers.get(0).id(), "Jürgen Groß", true);
         members.add(customers.get(1).id(), "Zoé Petit", true);
@@ -337,7 +337,7 @@ class BankStatementIT {
 
     @Test
     void names_are_erased_with_their_account_and_rows_once_no_file_can_bring_them_back(
-            @Autowired Housekeeping housekeeping, @Autowired BankTransferRepository transfers) {
+            @Autowired HousekeepingJob housekeeping, @Autowired BankTransferRepository transfers) {
         var order = awaiting(shop.customer);
         var file = statement().credit(paying(order)).credit(withText("Lee", 5)).inVersion("02");
         upload(clerk, file);

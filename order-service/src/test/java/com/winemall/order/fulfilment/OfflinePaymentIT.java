@@ -24,7 +24,7 @@ import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.payments.RememberingProvider;
-import com.winemall.order.sales.KnownMembers;
+import com.winemall.order.sales.InMemoryMemberClient;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -177,7 +177,7 @@ class OfflinePaymentIT {
     }
 
     @Test
-    void a_part_of_a_transfer_is_a_task_once_its_order_has_ended(@Autowired KnownMembers members) {
+    void a_part_of_a_transfer_is_a_task_once_its_order_has_ended(@Autowired InMemoryMemberClient members) {
         members.add(shop.customer.id(), "Kim", true);
         var order = shop.accepted();
         choose(order, "TRANSFER", shop.newCustomer()).expect(404);
@@ -200,7 +200,7 @@ class OfflinePaymentIT {
 
     @Test
     void no_call_holds_bottles_for_longer_until_the_address_is_confirmed(
-            @Autowired KnownMembers members) {
+            @Autowired InMemoryMemberClient members) {
         var order = shop.accepted();
         var dueAt = shop.get(order).time("paymentDueAt");
         var unconfirmed = shop.customer.withToken(TestTokens.unconfirmed(shop.customer.id()));

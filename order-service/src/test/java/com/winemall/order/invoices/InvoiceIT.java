@@ -20,10 +20,10 @@ import com.winemall.order.orders.changes.ChangeNumberRepository;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.RememberingProvider;
-import com.winemall.order.sales.KnownMembers;
+import com.winemall.order.sales.InMemoryMemberClient;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.ShippingStop;
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -61,7 +61,7 @@ class InvoiceIT {
     private final String prefix = "P" + PREFIXES.incrementAndGet() + "-";
     private final JdbcClient jdbc;
     private final SettingsReadModel settings;
-    private final KnownMembers members;
+    private final InMemoryMemberClient members;
     private final ChangeNumberRepository changes;
     private final InvoiceTaskRepository tasks;
     @AutoClose private final Shop shop;
@@ -69,7 +69,7 @@ class InvoiceIT {
     InvoiceIT(
             JdbcClient jdbc,
             SettingsReadModel settings,
-            KnownMembers members,
+            InMemoryMemberClient members,
             ChangeNumberRepository changes,
             InvoiceTaskRepository tasks,
             @LocalServerPort int port) {
@@ -562,7 +562,7 @@ class InvoiceIT {
 
     /// The clock is not advanced by years, because all tests share it.
     private void tidy(InvoiceRetention retention, Duration later) {
-        new Housekeeping(List.of(), jdbc, Clock.offset(TestClock.RUNNING, later)).tidy(retention);
+        new HousekeepingJob(List.of(), jdbc, Clock.offset(TestClock.RUNNING, later)).tidy(retention);
     }
 
     /// In a real shop, the audit between two losses takes at least ten seconds of this clock.

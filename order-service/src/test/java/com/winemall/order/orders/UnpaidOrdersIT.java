@@ -15,7 +15,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.sales.KnownMembers;
+import com.winemall.order.sales.InMemoryMemberClient;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
@@ -75,7 +75,7 @@ class UnpaidOrdersIT {
 
     @Test
     void staff_exceed_the_limit_and_the_merchant_raises_it_for_one_customer(
-            @Autowired KnownMembers members) {
+            @Autowired InMemoryMemberClient members) {
         var member = members.add("Kim", true);
         var kim = shop.as(member.id());
         var limit = "/api/customers/" + member.id() + "/unpaid-limit";

@@ -34,7 +34,7 @@ import com.winemall.order.Shop;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.RememberingProvider;
-import com.winemall.order.shop.Members.Member;
+import com.winemall.order.shop.MemberClient.Member;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
@@ -68,7 +68,7 @@ class AllocationIT {
 
     private static final long PRICE = 29_000;
 
-    private final KnownMembers members;
+    private final InMemoryMemberClient members;
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
@@ -82,7 +82,7 @@ class AllocationIT {
     /// The one that was planned last.
     private SaleId id;
 
-    AllocationIT(@LocalServerPort int port, KnownMembers members, JdbcClient jdbc) {
+    AllocationIT(@LocalServerPort int port, InMemoryMemberClient members, JdbcClient jdbc) {
         this.members = members;
         this.jdbc = jdbc;
         shop = new Shop(port);

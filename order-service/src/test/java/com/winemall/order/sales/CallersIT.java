@@ -13,7 +13,7 @@ import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.shop.Members.Member;
+import com.winemall.order.shop.MemberClient.Member;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 @OrderServiceTest
 class CallersIT {
 
-    private final KnownMembers members;
+    private final InMemoryMemberClient members;
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
@@ -37,7 +37,7 @@ class CallersIT {
     private final Member kim;
     private final Member lee;
 
-    CallersIT(@LocalServerPort int port, KnownMembers members, JdbcClient jdbc) {
+    CallersIT(@LocalServerPort int port, InMemoryMemberClient members, JdbcClient jdbc) {
         this.members = members;
         this.jdbc = jdbc;
         shop = new Shop(port);

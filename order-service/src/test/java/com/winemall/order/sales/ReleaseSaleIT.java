@@ -33,7 +33,7 @@ import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.Answer;
@@ -46,8 +46,8 @@ import com.winemall.order.live.GatewayFeed;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.sales.core.sale.SaleTimes;
 import com.winemall.order.sales.entry.EntryHistoryRepository;
-import com.winemall.order.sales.web.EntryWarmUp;
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.order.sales.web.EntryWarmUpJob;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.LockWaits;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -95,8 +95,8 @@ class ReleaseSaleIT {
     private static final long PRICE = 9_000;
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    @Autowired private Housekeeping housekeeping;
-    @Autowired private PoolScripts scripts;
+    @Autowired private HousekeepingJob housekeeping;
+    @Autowired private PoolScriptClient scripts;
     private final JdbcClient jdbc;
     private final Counter liveReads;
     @AutoClose private final Shop shop;
@@ -724,7 +724,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_warm_up_places_orders_and_leaves_nothing_of_them(
-            @Autowired EntryWarmUp warmUp, @Autowired SaleRepository sales) {
+            @Autowired EntryWarmUpJob warmUp, @Autowired SaleRepository sales) {
         var event = merchant.created(plan().quantity(1).startsAt(TestClock.now().plusSeconds(600)));
         var nextNumber = jdbc.sql("select nextval('customer_order_number')").query(Long.class);
         long before = nextNumber.single();

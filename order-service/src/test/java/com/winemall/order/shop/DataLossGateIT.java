@@ -16,9 +16,9 @@ import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
-import com.winemall.order.payments.reconciliation.Reconciliation;
+import com.winemall.order.payments.reconciliation.ReconciliationJob;
 import com.winemall.starter.database.dataloss.DataLosses;
-import com.winemall.starter.database.dataloss.PublishedHeartbeats;
+import com.winemall.starter.database.dataloss.HeartbeatTopicClient;
 import com.winemall.starter.monitoring.ServerClock;
 import com.winemall.test.Backends;
 import com.winemall.test.TestClock;
@@ -165,7 +165,7 @@ class DataLossGateIT {
 
     @Test
     void a_refund_that_was_lost_days_ago_holds_its_order_before_the_stop_ends(
-            @Autowired RememberingProvider provider, @Autowired Reconciliation reconciliation) {
+            @Autowired RememberingProvider provider, @Autowired ReconciliationJob reconciliation) {
         var refunded = shop.paid();
         var intact = shop.paid();
         await().until(() ->
@@ -231,7 +231,7 @@ class DataLossGateIT {
 
     @Test
     void a_new_instance_knows_the_data_losses_of_other_services_before_its_first_request(
-            @Autowired DataLosses own, @Autowired PublishedHeartbeats published) throws Exception {
+            @Autowired DataLosses own, @Autowired HeartbeatTopicClient published) throws Exception {
         var starting = new DataLossGate(own, published);
         publish("product-service", true);
         try {

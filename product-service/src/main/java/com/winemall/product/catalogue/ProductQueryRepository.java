@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.TitleColumns;
-import com.winemall.product.vocabulary.CurrentTerms;
+import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.TermLists;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.CurrentSettings;
@@ -89,12 +89,12 @@ public class ProductQueryRepository {
 
     private final JdbcClient jdbc;
 
-    private final CurrentTerms terms;
+    private final TermCache terms;
     private final PriceSettings prices;
     private final CurrentSettings settings;
 
     ProductQueryRepository(
-            JdbcClient jdbc, CurrentTerms terms, PriceSettings prices, CurrentSettings settings) {
+            JdbcClient jdbc, TermCache terms, PriceSettings prices, CurrentSettings settings) {
         this.jdbc = jdbc;
 
         this.terms = terms;

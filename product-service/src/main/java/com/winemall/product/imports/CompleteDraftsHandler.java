@@ -24,7 +24,7 @@ import org.springframework.transaction.annotation.Transactional;
 class CompleteDraftsHandler {
 
     private final IncompleteWineRepository drafts;
-    private final ImportJobs jobs;
+    private final BackgroundImportJob jobs;
     private final ImportRules rules;
     private final ImportWriter writer;
     private final ProductSheet sheet;
@@ -32,7 +32,7 @@ class CompleteDraftsHandler {
 
     CompleteDraftsHandler(
             IncompleteWineRepository drafts,
-            ImportJobs jobs,
+            BackgroundImportJob jobs,
             ImportRules rules,
             ImportWriter writer,
             ProductSheet sheet,

@@ -50,7 +50,7 @@ class ImportController {
     private final WineLists lists;
     private final ColumnChoices choices;
     private final ImportProducts importing;
-    private final ImportJobs jobs;
+    private final BackgroundImportJob jobs;
     private final Idempotency idempotency;
 
     ImportController(
@@ -58,7 +58,7 @@ class ImportController {
             WineLists lists,
             ColumnChoices choices,
             ImportProducts importing,
-            ImportJobs jobs,
+            BackgroundImportJob jobs,
             Idempotency idempotency) {
         this.imported = imported;
         this.lists = lists;

@@ -14,10 +14,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ImportPhotoController {
 
-    private final ImportJobs jobs;
+    private final BackgroundImportJob jobs;
     private final PhotoDownloadRepository downloads;
 
-    ImportPhotoController(ImportJobs jobs, PhotoDownloadRepository downloads) {
+    ImportPhotoController(BackgroundImportJob jobs, PhotoDownloadRepository downloads) {
         this.jobs = jobs;
         this.downloads = downloads;
     }

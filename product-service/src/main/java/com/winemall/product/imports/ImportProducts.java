@@ -22,14 +22,14 @@ class ImportProducts {
     private final ProductSheet sheet;
     private final ImportRules rules;
     private final ImportWriter writer;
-    private final ImportJobs jobs;
+    private final BackgroundImportJob jobs;
     private final IdGenerator ids;
 
     ImportProducts(
             ProductSheet sheet,
             ImportRules rules,
             ImportWriter writer,
-            ImportJobs jobs,
+            BackgroundImportJob jobs,
             IdGenerator ids) {
         this.sheet = sheet;
         this.rules = rules;

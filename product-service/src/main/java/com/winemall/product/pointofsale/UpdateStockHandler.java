@@ -44,7 +44,7 @@ class UpdateStockHandler {
 
     private final MovementAuthorRepository authors;
     private final StockReportRepository reports;
-    private final Departures departures;
+    private final DepartureClient departures;
     private final SellAtCounterHandler selling;
     private final CorrectStockHandler correcting;
     private final TransactionTemplate transaction;
@@ -53,7 +53,7 @@ class UpdateStockHandler {
     UpdateStockHandler(
             MovementAuthorRepository authors,
             StockReportRepository reports,
-            Departures departures,
+            DepartureClient departures,
             SellAtCounterHandler selling,
             CorrectStockHandler correcting,
             TransactionTemplate transaction,

@@ -15,7 +15,7 @@ class ReplenishmentListener extends BatchListener<RequestReplenishment> {
     private final Clock clock;
 
     ReplenishmentListener(ReplenishmentRepository replenishments, Clock clock) {
-        super(Topics.PRODUCT_REPLENISHMENTS, SupplierCalls.CONSUMER);
+        super(Topics.PRODUCT_REPLENISHMENTS, ReplenishmentJob.CONSUMER);
         this.replenishments = replenishments;
         this.clock = clock;
     }

@@ -3,7 +3,7 @@ package com.winemall.product.search;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.product.catalogue.Translations;
 import com.winemall.product.search.Choices.Choice;
-import com.winemall.product.vocabulary.CurrentTerms;
+import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.Term;
 import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.vocabulary.TermList;
@@ -39,9 +39,9 @@ class FacetRepository {
                     .collect(Collectors.joining("", "json_build_object('en', p.producer", ")"));
 
     private final JdbcClient jdbc;
-    private final CurrentTerms terms;
+    private final TermCache terms;
 
-    FacetRepository(JdbcClient jdbc, CurrentTerms terms) {
+    FacetRepository(JdbcClient jdbc, TermCache terms) {
         this.jdbc = jdbc;
         this.terms = terms;
     }

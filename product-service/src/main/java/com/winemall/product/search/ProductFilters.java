@@ -3,7 +3,7 @@ package com.winemall.product.search;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.product.vocabulary.CurrentTerms;
+import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.EnteredNameRepository;
 import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.vocabulary.TermList;
@@ -49,11 +49,11 @@ class ProductFilters {
 
     private final SearchIndexRepository index;
     private final EnteredNameRepository entered;
-    private final CurrentTerms terms;
+    private final TermCache terms;
     private final CurrentSettings settings;
 
     ProductFilters(
-            SearchIndexRepository index, EnteredNameRepository entered, CurrentTerms terms, CurrentSettings settings) {
+            SearchIndexRepository index, EnteredNameRepository entered, TermCache terms, CurrentSettings settings) {
         this.index = index;
         this.entered = entered;
         this.terms = terms;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Finds and ranks products by typed words, in what [SearchTexts] has written (ADR 32).
+/// Finds and ranks products by typed words, in what [SearchIndexJob] has written (ADR 32).
 @Repository
 class SearchIndexRepository {
 

@@ -1,7 +1,7 @@
 package com.winemall.product.search;
 
 import com.winemall.product.catalogue.Product;
-import com.winemall.product.vocabulary.CurrentTerms;
+import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.vocabulary.Term;
 import com.winemall.product.vocabulary.TermKind;
@@ -38,7 +38,7 @@ class TermController {
     private final ProductFilters filters;
     private final FacetRepository facets;
 
-    private final CurrentTerms currentTerms;
+    private final TermCache currentTerms;
     private final Clock clock;
 
     TermController(
@@ -46,7 +46,7 @@ class TermController {
             SearchIndexRepository index,
             ProductFilters filters,
             FacetRepository facets,
-            CurrentTerms currentTerms,
+            TermCache currentTerms,
             Clock clock) {
         this.finder = finder;
         this.index = index;

@@ -28,10 +28,10 @@ import org.springframework.web.bind.annotation.RestController;
 class OwnTermController {
 
     private final ChangeTermsHandler changing;
-    private final CurrentTerms terms;
+    private final TermCache terms;
     private final EnteredNameRepository entered;
 
-    OwnTermController(ChangeTermsHandler changing, CurrentTerms terms, EnteredNameRepository entered) {
+    OwnTermController(ChangeTermsHandler changing, TermCache terms, EnteredNameRepository entered) {
         this.changing = changing;
         this.terms = terms;
         this.entered = entered;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The known names of one kind, such as regions. A product keeps what the merchant entered; the
 /// list recognises it in any language. The constants are the lists in `resources/messages`;
-/// [CurrentTerms] adds the merchant's own terms to them.
+/// [TermCache] adds the merchant's own terms to them.
 public final class TermList {
 
     /// What it means that a term is under another one.

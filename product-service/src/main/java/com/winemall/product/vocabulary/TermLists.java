@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The built-in lists together with the merchant's own terms. Get them from [CurrentTerms].
+/// The built-in lists together with the merchant's own terms. Get them from [TermCache].
 public final class TermLists {
 
     static final TermLists BUILT_IN = new TermLists(List.of());

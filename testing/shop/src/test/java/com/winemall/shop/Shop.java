@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.Addresses;
-import com.winemall.local.client.Ledger;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.LedgerClient;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.wines.SampleShop;
 import com.winemall.test.TestClock;
@@ -116,13 +116,13 @@ public final class Shop implements AutoCloseable {
     }
 
     /// The mails that have reached the simulator of Amazon SES.
-    public Mailbox mailbox() {
-        return new Mailbox(programs.address("mailbox"));
+    public MailboxClient mailbox() {
+        return new MailboxClient(programs.address("mailbox"));
     }
 
     /// The sums of all payments, as the payment provider knows them.
-    public Ledger.Totals ledger() {
-        return new Ledger(programs.address("payments")).totals();
+    public LedgerClient.Totals ledger() {
+        return new LedgerClient(programs.address("payments")).totals();
     }
 
     /// @param name the simulator: `mailbox`, `factory`, `payments` or `beacon`

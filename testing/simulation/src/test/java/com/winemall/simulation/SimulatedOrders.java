@@ -252,7 +252,7 @@ final class SimulatedOrders implements SimulatedService {
                 : transaction(due, batch -> batch.all().forEach(LockedOrder::handleDue));
     }
 
-    /// As `OrderHolidayTimer`.
+    /// As `OrderHolidayJob`.
     Following tickHoliday() {
         var until = closedDays().lastEnd();
         var running =

@@ -114,7 +114,7 @@ final class SimulatedSale implements SimulatedService {
                                                 BallotTerms.of(offer()).listClosesAt()));
     }
 
-    /// As `BallotTimer`.
+    /// As `BallotJob`.
     Following changeBallot(Consumer<LockedBallot> rule) {
         return changeOffer(offer -> rule.accept(new LockedBallot(offer, PAGES, (_, hash) -> hash)));
     }

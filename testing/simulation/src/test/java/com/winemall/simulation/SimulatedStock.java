@@ -111,7 +111,7 @@ final class SimulatedStock implements SimulatedService {
         meanwhile.run();
         isSent = upToDate;
         underWay = null;
-        // As `StockSweeper`, for a short order that was sent.
+        // As `StockSweepJob`, for a short order that was sent.
         var following = transaction((_, _) -> {});
         messages.forEach(it -> following.and(handle(it)));
         return following;

@@ -16,7 +16,7 @@ import org.springframework.data.redis.core.script.RedisScript;
 final class AdvancedRedisTime implements BeanPostProcessor {
 
     /// By its name, because the tests of `libs/redis` depend on this module.
-    private static final String REDIS = "com.winemall.redis.Redis";
+    private static final String REDIS = "com.winemall.redis.FailoverRedisClient";
 
     private static final String TIME = "redis.call('TIME')";
 

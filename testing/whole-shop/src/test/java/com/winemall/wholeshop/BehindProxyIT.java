@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.winemall.local.client.Addresses;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.pages.Chromium;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ class BehindProxyIT {
     }
 
     private static void buy(Page page) {
-        var offers = new Offers(MALL.client(), MALL.admin());
+        var offers = new OfferClient(MALL.client(), MALL.admin());
         var event = offers.event("Proxy", offers.wine("Proxy", 3), 3, Map.of("price", 52_000));
         var email = "kim-" + UUID.randomUUID() + "@example.com";
         var isLive = new AtomicBoolean();

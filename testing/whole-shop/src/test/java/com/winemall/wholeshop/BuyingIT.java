@@ -6,8 +6,8 @@ import static com.winemall.wholeshop.OpenMall.eventually;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.winemall.local.client.Addresses;
-import com.winemall.local.client.Mailbox;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.MailboxClient;
+import com.winemall.local.client.OfferClient;
 import com.winemall.pages.Chromium;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,7 @@ class BuyingIT {
 
     @Test
     void a_new_customer_wins_a_bottle_in_a_sale_event_and_pays(Page page) {
-        var offers = new Offers(MALL.client(), MALL.admin());
+        var offers = new OfferClient(MALL.client(), MALL.admin());
         var event = offers.event("Walk", offers.wine("Walk", 3), 3, Map.of("price", 52_000));
 
         page.navigate(SHOP + "/join");
@@ -116,7 +116,7 @@ class BuyingIT {
     ///
     /// @param path a regular expression
     static String pathInMail(String email, String path) {
-        var mailbox = new Mailbox(Addresses.MAILBOX);
+        var mailbox = new MailboxClient(Addresses.MAILBOX);
         var link = Pattern.compile(Pattern.quote(OpenMall.SHOP_URL) + "(" + path + ")");
         return eventually()
                 .until(

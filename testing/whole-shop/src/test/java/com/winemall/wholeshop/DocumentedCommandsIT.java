@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class DocumentedCommandsIT {
 
     @Test
     void the_six_lines_of_the_local_mall_buy_a_wine() throws IOException {
-        new Offers(MALL.client(), MALL.admin()).wine("Almaviva", 2);
+        new OfferClient(MALL.client(), MALL.admin()).wine("Almaviva", 2);
         var lines = blocks("local-mall.md", "sh").getFirst().lines().toList();
 
         var answers = bash(String.join("\n", lines.subList(0, lines.size() - 1)));
@@ -50,7 +50,7 @@ class DocumentedCommandsIT {
 
     @Test
     void a_program_reads_the_orders_and_a_till_reports_its_sales() throws IOException {
-        var offers = new Offers(MALL.client(), MALL.admin());
+        var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("At the counter", 6, Map.of("sku", "BAR-2019"));
         var till = Map.of("name", "Documented", "roles", List.of("CELLAR"));
         var key = MALL.client().post("/api/keys", MALL.admin(), till).expect(201).body().get("key");
@@ -129,7 +129,7 @@ class DocumentedCommandsIT {
     }
 
     private static String newOrder() {
-        var wine = new Offers(MALL.client(), MALL.admin()).wine("Runbook", 1);
+        var wine = new OfferClient(MALL.client(), MALL.admin()).wine("Runbook", 1);
         var token = Customers.make(1, MALL.admin()).getFirst().accessToken();
         var order = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
         var placed = MALL.client().post("/api/orders", token, order, Map.of("Prefer", "wait=30"));

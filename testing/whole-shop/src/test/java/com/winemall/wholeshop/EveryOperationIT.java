@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -102,7 +102,7 @@ class EveryOperationIT {
     }
 
     private Things newThings() {
-        var offers = new Offers(MALL.client(), MALL.admin());
+        var offers = new OfferClient(MALL.client(), MALL.admin());
         var customer = Customers.make(1, MALL.admin()).getFirst();
         var wine = offers.wine("Random", 100);
         var lines = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 2)));

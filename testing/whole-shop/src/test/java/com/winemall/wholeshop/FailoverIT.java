@@ -1,16 +1,16 @@
 package com.winemall.wholeshop;
 
-import static com.winemall.local.client.Offers.PRICE;
+import static com.winemall.local.client.OfferClient.PRICE;
 import static com.winemall.wholeshop.OpenMall.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -46,14 +46,14 @@ class FailoverIT {
 
     private final Operator operator = new Operator(MALL);
     private final MallClient provider = new MallClient(Addresses.PAYMENTS);
-    private Offers offers;
+    private OfferClient offers;
     private List<Customer> customers;
     private int usedCustomers;
 
     @BeforeEach
     void open() {
         // After PostgreSQL has restarted, a service can still refuse a call with a dead connection.
-        offers = new Offers(MALL.client().patient(), MALL.admin());
+        offers = new OfferClient(MALL.client().patient(), MALL.admin());
         customers = Customers.make(10, MALL.admin());
     }
 
@@ -451,7 +451,7 @@ class FailoverIT {
     }
 
     private static void assertTold(Placed order, String subject) {
-        var mailbox = new Mailbox(Addresses.MAILBOX);
+        var mailbox = new MailboxClient(Addresses.MAILBOX);
         soon().untilAsserted(() ->
                 assertThat(mailbox.to(order.customer.email()))
                         .anyMatch(it -> it.subject().matches(subject)));

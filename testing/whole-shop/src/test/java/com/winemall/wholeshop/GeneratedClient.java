@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ record GeneratedClient(Path description, Path directory, URI shop) {
     /// Generates a client with which a customer places orders and reads their pages.
     ///
     /// @param customer a customer with no orders yet
-    void assertOrdersAndLists(Offers offers, Customer customer, UnknownFields unknownFields)
+    void assertOrdersAndLists(OfferClient offers, Customer customer, UnknownFields unknownFields)
             throws IOException, InterruptedException {
         offers.wine("Generated", 6);
         generate(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.yaml.snakeyaml.nodes.Tag.TIMESTAMP;
 
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.wholeshop.GeneratedClient.UnknownFields;
 import java.io.IOException;
 import java.net.URI;
@@ -38,7 +38,7 @@ class GeneratedClientIT {
     @Test
     void a_client_made_by_openapi_generator_places_orders_and_reads_their_pages(
             @TempDir Path client) throws Exception {
-        var offers = new Offers(MALL.client(), MALL.admin());
+        var offers = new OfferClient(MALL.client(), MALL.admin());
         var customer = Customers.make(1, MALL.admin()).getFirst();
 
         new GeneratedClient(DOCUMENT, client, SHOP)
@@ -106,7 +106,7 @@ class GeneratedClientIT {
 
     private static String paidOrder(String customer) {
         var mall = MALL.client();
-        var wine = new Offers(mall, MALL.admin()).wine("To refund", 1);
+        var wine = new OfferClient(mall, MALL.admin()).wine("To refund", 1);
         var order = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
         var id = mall.post("/api/orders", customer, order).expect(202).body().get("id").asString();
         var path = "/api/orders/" + id;

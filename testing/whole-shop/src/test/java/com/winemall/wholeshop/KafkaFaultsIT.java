@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Ledger;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.LedgerClient;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
-import com.winemall.local.client.SignUps;
+import com.winemall.local.client.OfferClient;
+import com.winemall.local.client.SignUpClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -35,8 +35,8 @@ class KafkaFaultsIT {
     private static final String PASSWORD = "gone by tomorrow";
     private static final String NO_BROKER = "127.0.0.1:1";
     private static final long REFUND = 1_000;
-    private static final Mailbox MAILBOX = new Mailbox(Addresses.MAILBOX);
-    private static final Ledger LEDGER = new Ledger(Addresses.PAYMENTS);
+    private static final MailboxClient MAILBOX = new MailboxClient(Addresses.MAILBOX);
+    private static final LedgerClient LEDGER = new LedgerClient(Addresses.PAYMENTS);
 
     /// Orders go on without the consumers of these services.
     private static final List<String> READING_LATE =
@@ -62,7 +62,7 @@ class KafkaFaultsIT {
     @Test
     void what_only_lost_records_carried_is_found_and_repaired() throws IOException {
         var before = LEDGER.totals();
-        var offers = new Offers(mall, MALL.admin());
+        var offers = new OfferClient(mall, MALL.admin());
         var wine = offers.wine("Lost", 1_000);
         var sixPack = offers.wine("Lost case", 10, Map.of("packSize", 6));
         var customers = Customers.make(4, MALL.admin());
@@ -78,7 +78,7 @@ class KafkaFaultsIT {
         kafka.awaitRead(_ -> true);
 
         restartLateReaders(NO_BROKER);
-        var newcomer = new SignUps(mall).make(1).getFirst();
+        var newcomer = new SignUpClient(mall).make(1).getFirst();
         mall.patch("/api/users/me", moving.accessToken(), Map.of("name", "Moved Away")).expect(200);
         leave(leaving);
         var ready = paidOrder(collecting, wine, 1);
@@ -90,7 +90,7 @@ class KafkaFaultsIT {
         eventually()
                 .until(() ->
                         LEDGER.totals().refunded()
-                                == before.refunded() + 100 * Offers.PRICE + 2 * REFUND);
+                                == before.refunded() + 100 * OfferClient.PRICE + 2 * REFUND);
         kafka.awaitRead(group -> READING_LATE.stream().noneMatch(group::startsWith));
         kafka.deleteAllRecords();
         // The consumers of the other services have to run for the orders, so what they would have
@@ -159,7 +159,7 @@ class KafkaFaultsIT {
                                 "select facts ->> 'total' from mail where cause = '%s' and kind = 'ORDER_PAID'",
                                 shipped))
                 .as("what was paid, without the later refunds")
-                .containsExactly(String.valueOf(2 * Offers.PRICE));
+                .containsExactly(String.valueOf(2 * OfferClient.PRICE));
         assertThat(
                         MallDatabases.run(
                                 "notifications",
@@ -171,14 +171,14 @@ class KafkaFaultsIT {
         assertThat(rowsWith(List.of(leaving.email()))).isEmpty();
         assertThat(steps(shipped)).isEqualTo(timeline);
         assertThat(statusOf(later)).isEqualTo("PREPARING");
-        assertMoneySince(before, 204 * Offers.PRICE, 100 * Offers.PRICE + 2 * REFUND);
+        assertMoneySince(before, 204 * OfferClient.PRICE, 100 * OfferClient.PRICE + 2 * REFUND);
     }
 
     @Test
     void reading_the_topics_again_changes_nothing_and_sends_nothing() {
         var start = kafka.ends();
         var before = LEDGER.totals();
-        var offers = new Offers(mall, MALL.admin());
+        var offers = new OfferClient(mall, MALL.admin());
         var wine = offers.wine("Replayed", 1_000);
         var customers = Customers.make(3, MALL.admin());
         var buyer = customers.getFirst();
@@ -194,7 +194,7 @@ class KafkaFaultsIT {
         eventually()
                 .until(() ->
                         LEDGER.totals().refunded()
-                                == before.refunded() + Offers.PRICE + 2 * REFUND);
+                                == before.refunded() + OfferClient.PRICE + 2 * REFUND);
         leave(leaving);
         awaitQuiet();
         mall.put("/api/products/" + wine + "/restock-subscription", buyer.accessToken(), Map.of())
@@ -249,7 +249,7 @@ class KafkaFaultsIT {
                 .allMatch(record -> record.topic().equals("order.settings"));
         assertThat(mailsToOrAbout(recipients, "Replayed")).isEqualTo(mails);
         MALL.auditHolds();
-        assertMoneySince(before, 102 * Offers.PRICE, Offers.PRICE + 2 * REFUND);
+        assertMoneySince(before, 102 * OfferClient.PRICE, OfferClient.PRICE + 2 * REFUND);
     }
 
     // The faults and their repairs.
@@ -465,7 +465,7 @@ class KafkaFaultsIT {
     }
 
     /// Leaves out the mails of earlier tests, whose requests to pay and reminders still arrive.
-    private static List<Mailbox.Mail> mailsToOrAbout(List<String> recipients, String wineName) {
+    private static List<MailboxClient.Mail> mailsToOrAbout(List<String> recipients, String wineName) {
         return MAILBOX.newest(1_000).stream()
                 .filter(mail -> recipients.contains(mail.to()) || mail.text().contains(wineName))
                 .toList();
@@ -495,7 +495,7 @@ class KafkaFaultsIT {
                 });
     }
 
-    private static void assertMoneySince(Ledger.Totals before, long captured, long refunded) {
+    private static void assertMoneySince(LedgerClient.Totals before, long captured, long refunded) {
         var now = LEDGER.totals();
         assertThat(now.captured() - before.captured()).isEqualTo(captured);
         assertThat(now.refunded() - before.refunded()).isEqualTo(refunded);

@@ -12,10 +12,10 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Ledger;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.LedgerClient;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Part;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -62,8 +62,8 @@ abstract class KillsUnderLoad {
 
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
 
-    private static final Ledger LEDGER = new Ledger(Addresses.PAYMENTS);
-    private static final Mailbox MAILBOX = new Mailbox(Addresses.MAILBOX);
+    private static final LedgerClient LEDGER = new LedgerClient(Addresses.PAYMENTS);
+    private static final MailboxClient MAILBOX = new MailboxClient(Addresses.MAILBOX);
     @RegisterExtension private static final OpenMall MALL = new OpenMall();
 
     private static MallClient mall;
@@ -260,7 +260,7 @@ abstract class KillsUnderLoad {
 
         static Crowd gather() {
             var customers = Customers.make(CUSTOMERS, admin);
-            var offers = new Offers(mall, admin);
+            var offers = new OfferClient(mall, admin);
             var campaign = offers.campaign("Crowd", CUSTOMERS);
             var coupons =
                     customers.stream()
@@ -398,7 +398,7 @@ abstract class KillsUnderLoad {
                         List.of("tok_unavailable", "tok_lost_reply"));
 
         static Payers gather() {
-            var wine = new Offers(mall, admin).wine("To be paid", 100_000);
+            var wine = new OfferClient(mall, admin).wine("To be paid", 100_000);
             var body = Map.<String, Object>of("lines", List.of(Crowd.line(wine)));
             Map<String, Customer> orders = new HashMap<>();
             for (var customer : Customers.make(CUSTOMERS, admin)) {
@@ -415,7 +415,7 @@ abstract class KillsUnderLoad {
         }
 
         long total() {
-            return orders.size() * Offers.PRICE;
+            return orders.size() * OfferClient.PRICE;
         }
 
         /// Number of orders in each status.

@@ -14,7 +14,7 @@ import com.winemall.local.bench.Sale;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.Customers.Login;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.pages.Chromium;
 import java.net.URI;
 import java.time.Instant;
@@ -46,13 +46,13 @@ class RealPageIT {
 
     private final List<String> sent = new CopyOnWriteArrayList<>();
     private final List<String> received = new CopyOnWriteArrayList<>();
-    private Offers offers;
+    private OfferClient offers;
     private Login real;
     private Login generated;
 
     @BeforeEach
     void record(Page page) {
-        offers = new Offers(MALL.client(), MALL.admin());
+        offers = new OfferClient(MALL.client(), MALL.admin());
         var logins = Customers.withLogins(2, 2, MALL.admin());
         real = logins.get(0);
         generated = logins.get(1);

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient.Answer;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -30,7 +30,7 @@ class ReleaseIT {
     @Test
     @Tag("nightly")
     void a_release_keeps_its_bottles_until_it_is_cancelled() {
-        var wine = new Offers(MALL.client(), MALL.admin()).wine("Kept", 0);
+        var wine = new OfferClient(MALL.client(), MALL.admin()).wine("Kept", 0);
         var product = "/api/products/" + wine;
         var start = Instant.now().plus(Duration.ofDays(1));
         var plan =
@@ -105,7 +105,7 @@ class ReleaseIT {
                 .untilAsserted(() ->
                         assertThat(get(paid + "/refunds?all=true").findValuesAsString("state"))
                                 .containsExactly("REFUNDED"));
-        var mailbox = new Mailbox(Addresses.MAILBOX);
+        var mailbox = new MailboxClient(Addresses.MAILBOX);
         eventually(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(mailbox.newest(100))
@@ -117,7 +117,7 @@ class ReleaseIT {
 
     @Test
     void a_replacement_is_refused_until_the_release_gives_up_one_of_its_five_unsold_bottles() {
-        var wine = new Offers(MALL.client(), MALL.admin()).wine("Broken", 6);
+        var wine = new OfferClient(MALL.client(), MALL.admin()).wine("Broken", 6);
         var start = Instant.now().plus(Duration.ofDays(1));
         var plan =
                 Map.of(

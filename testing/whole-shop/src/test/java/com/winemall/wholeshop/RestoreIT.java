@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.command.Stopping;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ class RestoreIT {
     @Test
     void backups_of_different_moments_recovered_to_one_make_a_shop_whose_audit_holds()
             throws IOException, SQLException {
-        var offers = new Offers(MALL.client(), MALL.admin());
+        var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Restored", 1_000_000);
         var customers = Customers.make(50, MALL.admin());
         var customer = customers.getFirst();

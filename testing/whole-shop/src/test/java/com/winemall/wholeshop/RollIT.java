@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Parts;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +76,7 @@ class RollIT {
     }
 
     private SteadyOrders begin() {
-        wine = new Offers(MALL.client(), MALL.admin()).wine("Rolled", 1_000_000);
+        wine = new OfferClient(MALL.client(), MALL.admin()).wine("Rolled", 1_000_000);
         var customers = Customers.make(CUSTOMERS, MALL.admin());
         var orders = SteadyOrders.begin(MALL.client(), customers, wine, RATE);
         await().atMost(TIMEOUT).until(() -> orders.placed().size() >= BEFORE);

@@ -12,7 +12,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient.Answer;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -96,7 +96,7 @@ class RushKillIT {
     @MethodSource("blows")
     void confirmed_admissions_survive_the_kill_of_any_part(Blow blow) throws InterruptedException {
         var customers = Customers.make(CROWD, MALL.admin());
-        var offers = new Offers(MALL.client(), MALL.admin());
+        var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Rushed", UNITS);
         var event = "/api/events/" + offers.event("Rush", wine, UNITS, Map.of("waitingLine", true));
         var campaign = "/api/coupon-campaigns/" + offers.campaign("Rush", COUPONS);

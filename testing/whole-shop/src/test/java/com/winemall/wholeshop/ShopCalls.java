@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -64,8 +64,8 @@ final class ShopCalls {
         return admin;
     }
 
-    Offers offers() {
-        return new Offers(client, admin);
+    OfferClient offers() {
+        return new OfferClient(client, admin);
     }
 
     Customer newCustomer() {
@@ -140,7 +140,7 @@ final class ShopCalls {
     }
 
     void awaitMail(Customer customer, String text) {
-        var mailbox = new Mailbox(Addresses.MAILBOX);
+        var mailbox = new MailboxClient(Addresses.MAILBOX);
         withoutErrors()
                 .untilAsserted(() ->
                         assertThat(mailbox.to(customer.email()))

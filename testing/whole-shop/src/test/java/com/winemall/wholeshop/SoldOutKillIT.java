@@ -7,7 +7,7 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Part;
 import java.io.IOException;
 import java.net.URI;
@@ -52,7 +52,7 @@ class SoldOutKillIT {
         gateways = MALL.parts().instances("gateway", 2);
         MALL.starting().start(gateways);
         clients = gateways.stream().map(it -> client(it.ports().getFirst()).patient()).toList();
-        var offers = new Offers(MALL.client(), MALL.admin());
+        var offers = new OfferClient(MALL.client(), MALL.admin());
         release =
                 "/api/events/"
                         + offers.event("Sold out", offers.wine("Sold out", BOTTLES), BOTTLES);

@@ -1,7 +1,7 @@
 package com.winemall.wholeshop;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.winemall.local.client.Offers.PRICE;
+import static com.winemall.local.client.OfferClient.PRICE;
 import static com.winemall.wholeshop.BuyingIT.assertHeading;
 import static com.winemall.wholeshop.BuyingIT.click;
 import static com.winemall.wholeshop.OpenMall.SHOP_URL;

@@ -11,7 +11,7 @@ import com.microsoft.playwright.options.LoadState;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.pages.Chromium;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -95,7 +95,7 @@ class YearOfOrdersIT {
 
     /// @return an id for the pages of each kind, by the path before it
     private static Map<String, String> fill() throws SQLException {
-        var offers = new Offers(MALL.client(), MALL.admin());
+        var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Year", 10);
         var customer = Customers.make(1, MALL.admin()).getFirst();
         var release = offers.event("Year", wine, 1);

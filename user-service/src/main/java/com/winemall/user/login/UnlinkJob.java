@@ -6,7 +6,7 @@ import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.LeasedJob;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.oidc.Providers;
-import com.winemall.user.oidc.Unlinker.Result;
+import com.winemall.user.oidc.UnlinkClient.Result;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

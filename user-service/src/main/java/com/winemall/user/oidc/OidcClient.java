@@ -47,7 +47,7 @@ import org.springframework.web.client.RestTemplate;
 
 /// The authorization code flow at one provider. Spring Security checks the state, the ID token's
 /// signature, issuer, audience, times and nonce, and that the user info is about the same person.
-/// Of the provider's tokens, only the one that [Unlinker] needs is kept.
+/// Of the provider's tokens, only the one that [UnlinkClient] needs is kept.
 public final class OidcClient {
 
     private static final Logger log = LoggerFactory.getLogger(OidcClient.class);
@@ -59,7 +59,7 @@ public final class OidcClient {
 
     private final Provider provider;
     private final ClientRegistration registration;
-    private final Unlinker unlinker;
+    private final UnlinkClient unlinker;
     private final OidcAuthorizationCodeAuthenticationProvider authentication;
 
     /// Reads the provider's discovery document.
@@ -71,7 +71,7 @@ public final class OidcClient {
         // Each provider has its own redirect URI, so that one cannot get another's code (RFC 9700,
         // 4.4).
         this.registration = discover(provider, shop.base() + "/login/" + provider.id(), http);
-        this.unlinker = new Unlinker(provider, registration, RestClient.create(http), cipher);
+        this.unlinker = new UnlinkClient(provider, registration, RestClient.create(http), cipher);
         this.authentication =
                 new OidcAuthorizationCodeAuthenticationProvider(
                         tokens(http), users(provider, http));
@@ -147,7 +147,7 @@ public final class OidcClient {
         return decoder;
     }
 
-    public Unlinker unlinker() {
+    public UnlinkClient unlinker() {
         return unlinker;
     }
 

@@ -3,7 +3,7 @@ package com.winemall.user.password;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.TestClock;
 import com.winemall.user.UserServiceTest;
 import java.time.Duration;
@@ -15,13 +15,13 @@ class LoginAttemptsIT {
 
     private static final String CLIENT = "203.0.113.7";
 
-    private final Housekeeping housekeeping;
+    private final HousekeepingJob housekeeping;
     private final LoginAttempts attempts;
     private final TestClock clock;
     private final JdbcClient jdbc;
 
     LoginAttemptsIT(
-            Housekeeping housekeeping, LoginAttempts attempts, TestClock clock, JdbcClient jdbc) {
+            HousekeepingJob housekeeping, LoginAttempts attempts, TestClock clock, JdbcClient jdbc) {
         this.housekeeping = housekeeping;
         this.attempts = attempts;
         this.clock = clock;

@@ -3,7 +3,7 @@ package com.winemall.user.session;
 import static com.winemall.user.Api.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.TestClock;
 import com.winemall.user.Api;
 import com.winemall.user.UserServiceTest;
@@ -15,14 +15,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @UserServiceTest
 class SessionExpiryIT {
 
-    private final Housekeeping housekeeping;
+    private final HousekeepingJob housekeeping;
     private final Api api;
     private final SessionRepository sessions;
     private final TestClock clock;
     private final JdbcClient jdbc;
 
     SessionExpiryIT(
-            Housekeeping housekeeping,
+            HousekeepingJob housekeeping,
             Api api,
             SessionRepository sessions,
             TestClock clock,

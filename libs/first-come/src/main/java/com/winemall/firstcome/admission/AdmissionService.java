@@ -20,7 +20,7 @@ import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.ScriptReply;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.starter.IdGenerator;
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// Every method throws, or fails its futures with, Spring's `DataAccessException` if Redis does not
 /// respond, and [com.winemall.starter.database.commit.GroupCommit.OverloadedException] if too many requests
 /// wait for a commit. An admission that was decided before the exception is stored by a
-/// `ReconcilerWorker`, and a retried request returns it.
+/// `PoolReconciliationJob`, and a retried request returns it.
 ///
 /// This class is thread-safe.
 public class AdmissionService {
@@ -73,7 +73,7 @@ public class AdmissionService {
 
     private final LotRepository lots;
     private final Watermarks watermarks;
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final EntryWriter writer;
     private final LotteryRepository lotteries;
     private final JdbcPoolRepository pools;
@@ -90,7 +90,7 @@ public class AdmissionService {
     AdmissionService(
             LotRepository lots,
             Watermarks watermarks,
-            PoolScripts scripts,
+            PoolScriptClient scripts,
             EntryWriter writer,
             LotteryRepository lotteries,
             JdbcPoolRepository pools,
@@ -163,7 +163,7 @@ public class AdmissionService {
         return scripts.refuse(poolId, backlog);
     }
 
-    private PoolScripts.Entered enter(UUID poolId, List<Arrival> arrivals) {
+    private PoolScriptClient.Entered enter(UUID poolId, List<Arrival> arrivals) {
         return scripts.enter(
                 poolId,
                 arrivals,
@@ -174,7 +174,7 @@ public class AdmissionService {
 
     /// Commits what Redis has decided about these arrivals.
     private List<AdmissionAttempt> store(
-            UUID poolId, List<Arrival> arrivals, PoolScripts.Entered entered) {
+            UUID poolId, List<Arrival> arrivals, PoolScriptClient.Entered entered) {
         var entries = entered.entries();
         var refusals = writer.write(entries);
 

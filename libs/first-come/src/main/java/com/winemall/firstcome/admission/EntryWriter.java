@@ -14,7 +14,7 @@ import com.winemall.firstcome.pool.WaitlistPosition;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotRepository;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.starter.Outage;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.database.commit.CommitOwner;
@@ -63,7 +63,7 @@ public class EntryWriter implements CommitOwner {
     private final LotRepository lots;
     private final JdbcPoolRepository pools;
     private final JdbcAdmissionRepository admissions;
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final PoolOwner owner;
     private final Clock clock;
     private final TransactionOperations transaction;
@@ -74,7 +74,7 @@ public class EntryWriter implements CommitOwner {
             LotRepository lots,
             JdbcPoolRepository pools,
             JdbcAdmissionRepository admissions,
-            PoolScripts scripts,
+            PoolScriptClient scripts,
             PoolOwner owner,
             Clock clock,
             DirtyPools dirtyPools,
@@ -143,7 +143,7 @@ public class EntryWriter implements CommitOwner {
         });
     }
 
-    /// An entry that fails stays in the pool's stream, where a `ReconcilerWorker` finds it.
+    /// An entry that fails stays in the pool's stream, where a `PoolReconciliationJob` finds it.
     private Map<String, String> writeAlone(StreamEntry entry) {
         try {
             return commits.commit(List.of(entry));

@@ -6,7 +6,7 @@ import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.PoolStatistics;
 import com.winemall.firstcome.pool.PoolStatistics.Second;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Duration;
@@ -39,14 +39,14 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
 
     private static final int POOLS_CACHED_MAX = 1_000;
 
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final JdbcPoolRepository pools;
 
     /// What this instance has saved last.
     private final Cache<UUID, Set<CountPerSecond>> saved =
             Caffeine.newBuilder().maximumSize(POOLS_CACHED_MAX).expireAfterAccess(CACHED).build();
 
-    StatisticsRecorder(PoolScripts scripts, JdbcPoolRepository pools) {
+    StatisticsRecorder(PoolScriptClient scripts, JdbcPoolRepository pools) {
         this.scripts = scripts;
         this.pools = pools;
     }

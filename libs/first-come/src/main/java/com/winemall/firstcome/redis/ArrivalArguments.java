@@ -31,7 +31,7 @@ final class ArrivalArguments {
                             arrival.person().toString(),
                             lots.apply(arrival.person()),
                             arrival.reference().toString(),
-                            PoolScripts.microsOrEmpty(arrival.at()),
+                            PoolScriptClient.microsOrEmpty(arrival.at()),
                             Objects.requireNonNullElse(arrival.request(), "")));
         }
         List<Object> arguments = new ArrayList<>(List.of(indexes.size()));

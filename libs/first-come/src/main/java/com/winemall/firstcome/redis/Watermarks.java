@@ -21,11 +21,11 @@ public class Watermarks {
     /// outdated watermark is too early, so it can only delay a draw.
     private static final Duration REUSED_FOR = Duration.ofMillis(100);
 
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final String key;
     private volatile @Nullable Reading last;
 
-    Watermarks(PoolScripts scripts, Environment environment) {
+    Watermarks(PoolScriptClient scripts, Environment environment) {
         this.scripts = scripts;
         this.key =
                 "first-come:watermarks:"

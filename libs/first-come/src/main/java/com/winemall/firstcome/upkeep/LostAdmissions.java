@@ -8,7 +8,7 @@ import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,14 +31,14 @@ public class LostAdmissions {
 
     private final JdbcPoolRepository pools;
     private final JdbcAdmissionRepository admissions;
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final PoolOwner owner;
     private final Clock clock;
 
     LostAdmissions(
             JdbcPoolRepository pools,
             JdbcAdmissionRepository admissions,
-            PoolScripts scripts,
+            PoolScriptClient scripts,
             PoolOwner owner,
             Clock clock) {
         this.pools = pools;

@@ -6,7 +6,7 @@ import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.RedisPool;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +27,13 @@ public class PoolAudits {
 
     private final JdbcPoolRepository pools;
     private final JdbcAdmissionRepository admissions;
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final TransactionOperations transaction;
 
     PoolAudits(
             JdbcPoolRepository pools,
             JdbcAdmissionRepository admissions,
-            PoolScripts scripts,
+            PoolScriptClient scripts,
             TransactionOperations transaction) {
         this.pools = pools;
         this.admissions = admissions;

@@ -12,7 +12,7 @@ import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotRepository;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.RedisPool;
 import com.winemall.firstcome.redis.Watermarks;
 import java.time.Clock;
@@ -43,7 +43,7 @@ public class PoolReconciler {
     private final Watermarks watermarks;
     private final JdbcPoolRepository pools;
     private final JdbcAdmissionRepository admissions;
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final EntryWriter writer;
     private final LostAdmissions lostAdmissions;
     private final StatisticsRecorder statistics;
@@ -56,7 +56,7 @@ public class PoolReconciler {
             Watermarks watermarks,
             JdbcPoolRepository pools,
             JdbcAdmissionRepository admissions,
-            PoolScripts scripts,
+            PoolScriptClient scripts,
             EntryWriter writer,
             LostAdmissions lostAdmissions,
             StatisticsRecorder statistics,
@@ -125,7 +125,7 @@ public class PoolReconciler {
         do {
             entries = scripts.draw(poolId, watermarks.earliest());
             writer.write(entries);
-        } while (entries.size() >= PoolScripts.CHUNK);
+        } while (entries.size() >= PoolScriptClient.CHUNK);
     }
 
     /// An instance serves a long waitlist in several steps, and may have crashed in between.
@@ -139,7 +139,7 @@ public class PoolReconciler {
         return inRedis.state().equals(pool.redisState())
                 && pool.items().stream().allMatch(it -> agree(inRedis.item(it.position()), it))
                 && (pool.isOver()
-                        || inRedis.closes().equals(PoolScripts.microsOrEmpty(pool.closesAt())));
+                        || inRedis.closes().equals(PoolScriptClient.microsOrEmpty(pool.closesAt())));
     }
 
     private static boolean agree(RedisPool.Item inRedis, ItemRow item) {
@@ -196,11 +196,11 @@ public class PoolReconciler {
                 Math.max(last.ticket(), given.ticket()),
                 Math.max(last.number(), given.number()),
                 admissions.lastArrival(poolId));
-        var chunk = admissions.current(poolId, 0, PoolScripts.CHUNK);
+        var chunk = admissions.current(poolId, 0, PoolScriptClient.CHUNK);
         while (!chunk.isEmpty()) {
             scripts.restore(poolId, chunk);
             long lastTicket = chunk.getLast().admission().ticket();
-            chunk = admissions.current(poolId, lastTicket, PoolScripts.CHUNK);
+            chunk = admissions.current(poolId, lastTicket, PoolScriptClient.CHUNK);
         }
         for (var next = lots.current(poolId, null);
                 !next.isEmpty();
@@ -223,9 +223,9 @@ public class PoolReconciler {
 
     /// Applies ended admissions in Redis, which may admit people from the waitlist.
     private void syncEnds(PoolRow pool) {
-        var ends = admissions.unsynced(pool.poolId(), PoolScripts.CHUNK);
+        var ends = admissions.unsynced(pool.poolId(), PoolScriptClient.CHUNK);
         while (!ends.isEmpty() && syncEnds(pool, ends)) {
-            ends = admissions.unsynced(pool.poolId(), PoolScripts.CHUNK);
+            ends = admissions.unsynced(pool.poolId(), PoolScriptClient.CHUNK);
         }
     }
 
@@ -332,7 +332,7 @@ public class PoolReconciler {
     private void writeAndServe(UUID poolId, List<StreamEntry> entries) {
         writer.write(entries);
         int served = entries.size();
-        while (served >= PoolScripts.CHUNK) {
+        while (served >= PoolScriptClient.CHUNK) {
             var more = scripts.serveWaitlist(poolId);
             writer.write(more);
             served = more.size();

@@ -10,7 +10,7 @@ import com.winemall.firstcome.pool.PoolView;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository.Sums;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
-import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.upkeep.PoolAudit.Side;
 import com.winemall.starter.database.commit.AfterCommit;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public class Pools {
 
     private final JdbcPoolRepository rows;
     private final JdbcAdmissionRepository admissions;
-    private final PoolScripts scripts;
+    private final PoolScriptClient scripts;
     private final PoolReconciler reconciler;
     private final DirtyPools dirtyPools;
     private final TransactionOperations transaction;
@@ -47,7 +47,7 @@ public class Pools {
     Pools(
             JdbcPoolRepository rows,
             JdbcAdmissionRepository admissions,
-            PoolScripts scripts,
+            PoolScriptClient scripts,
             PoolReconciler reconciler,
             DirtyPools dirtyPools,
             TransactionOperations transaction) {

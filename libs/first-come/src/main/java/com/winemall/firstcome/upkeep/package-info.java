@@ -1,5 +1,5 @@
 /// Opens, changes and closes pools, and reconciles Redis with PostgreSQL. Start reading at [Pools],
-/// and then at [ReconcilerWorker].
+/// and then at [PoolReconciliationJob].
 @NullMarked
 package com.winemall.firstcome.upkeep;
 

@@ -5,5 +5,5 @@ import org.springframework.context.annotation.Import;
 
 /// Runs each [PollingJob] and [RetentionPolicy] of a service, and its [PolledGauges].
 @AutoConfiguration
-@Import({PollingJobScheduler.class, Housekeeping.class, PolledGauges.class})
+@Import({PollingJobScheduler.class, HousekeepingJob.class, PolledGauges.class})
 public class JobsAutoConfiguration {}

@@ -2,7 +2,7 @@ package com.winemall.starter.jobs;
 
 import java.util.List;
 
-/// A bean that declares retention policies for its tables. [Housekeeping] enforces them.
+/// A bean that declares retention policies for its tables. [HousekeepingJob] enforces them.
 public interface RetentionPolicyProvider {
 
     List<RetentionPolicy> retentionPolicies();

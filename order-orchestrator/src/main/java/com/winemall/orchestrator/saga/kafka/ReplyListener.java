@@ -17,9 +17,9 @@ import org.springframework.stereotype.Component;
 class ReplyListener implements PollListener<SagaReply> {
 
     private final SagaHandler handler;
-    private final EarlyReplies earlyReplies;
+    private final EarlyReplyJob earlyReplies;
 
-    ReplyListener(SagaHandler handler, EarlyReplies earlyReplies) {
+    ReplyListener(SagaHandler handler, EarlyReplyJob earlyReplies) {
         this.handler = handler;
         this.earlyReplies = earlyReplies;
     }

@@ -25,7 +25,7 @@ import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaQueryRepository;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.orchestrator.saga.SagaRepository;
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
@@ -46,7 +46,7 @@ class SagaArchiveRepositoryIT {
     private static final PricedLine BOTTLE =
             new PricedLine(WINE, LocalizedText.of("Almaviva"), 30_000, 1);
 
-    @Autowired private Housekeeping housekeeping;
+    @Autowired private HousekeepingJob housekeeping;
     private final SagaArchiveRepository archive;
     private final SagaHandler handler;
     private final SagaQueryRepository queries;

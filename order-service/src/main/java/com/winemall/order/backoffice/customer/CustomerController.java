@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.customer;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -23,9 +23,9 @@ class CustomerController {
 
     private final RecipientRepository recipients;
     private final ParticipationRepository participations;
-    private final Members members;
+    private final MemberClient members;
 
-    CustomerController(RecipientRepository recipients, ParticipationRepository participations, Members members) {
+    CustomerController(RecipientRepository recipients, ParticipationRepository participations, MemberClient members) {
         this.recipients = recipients;
         this.participations = participations;
         this.members = members;

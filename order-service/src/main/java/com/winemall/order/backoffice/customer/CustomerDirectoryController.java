@@ -3,7 +3,7 @@ package com.winemall.order.backoffice.customer;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.BuyerRepository.Buyer;
-import com.winemall.order.shop.MemberDirectory;
+import com.winemall.order.shop.MemberDirectoryClient;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -29,10 +29,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/customers")
 class CustomerDirectoryController {
 
-    private final MemberDirectory directory;
+    private final MemberDirectoryClient directory;
     private final BuyerRepository buyers;
 
-    CustomerDirectoryController(MemberDirectory directory, BuyerRepository buyers) {
+    CustomerDirectoryController(MemberDirectoryClient directory, BuyerRepository buyers) {
         this.directory = directory;
         this.buyers = buyers;
     }
@@ -120,7 +120,7 @@ class CustomerDirectoryController {
     ///
     /// @param account the customer's account
     /// @param spending the customer's purchase totals
-    record ListedCustomer(MemberDirectory.Account account, Spending spending) {}
+    record ListedCustomer(MemberDirectoryClient.Account account, Spending spending) {}
 
     /// A customer's purchase totals.
     ///

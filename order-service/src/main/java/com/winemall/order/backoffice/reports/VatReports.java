@@ -11,7 +11,7 @@ import com.winemall.order.backoffice.reports.VatReport.VatAtRate;
 import com.winemall.order.backoffice.reports.VatReport.WineShipments;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.Ledger;
-import com.winemall.order.shop.BottleSizes;
+import com.winemall.order.shop.BottleSizeClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.DateRange;
 import java.time.LocalDate;
@@ -33,10 +33,10 @@ class VatReports {
                     .thenComparing(VatAtRate::vatPercent, nullsLast(naturalOrder()));
 
     private final ShippedBottleRepository shipped;
-    private final BottleSizes sizes;
+    private final BottleSizeClient sizes;
     private final CurrentSettings settings;
 
-    VatReports(ShippedBottleRepository shipped, BottleSizes sizes, CurrentSettings settings) {
+    VatReports(ShippedBottleRepository shipped, BottleSizeClient sizes, CurrentSettings settings) {
         this.shipped = shipped;
         this.sizes = sizes;
         this.settings = settings;

@@ -2,9 +2,9 @@ package com.winemall.order.backoffice.workbooks;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.shop.Members;
-import com.winemall.order.shop.Members.Member;
-import com.winemall.order.shop.Skus;
+import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.MemberClient.Member;
+import com.winemall.order.shop.SkuClient;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// services store them.
 public final class LookupCache {
 
-    private final Members members;
-    private final Skus skus;
+    private final MemberClient members;
+    private final SkuClient skus;
     private final String authorization;
     private final boolean maySeeBuyers;
 
@@ -24,7 +24,7 @@ public final class LookupCache {
     private final Map<ProductId, Optional<String>> numbers = new HashMap<>();
 
     /// @param maySeeBuyers false for cellar staff, whom user-service tells nothing about members
-    LookupCache(Members members, Skus skus, String authorization, boolean maySeeBuyers) {
+    LookupCache(MemberClient members, SkuClient skus, String authorization, boolean maySeeBuyers) {
         this.members = members;
         this.skus = skus;
         this.authorization = authorization;

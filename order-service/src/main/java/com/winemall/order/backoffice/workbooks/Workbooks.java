@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.workbooks;
 
-import com.winemall.order.shop.Members;
-import com.winemall.order.shop.Skus;
+import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.SkuClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.Caller;
@@ -16,11 +16,11 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @Component
 public class Workbooks {
 
-    private final Members members;
-    private final Skus skus;
+    private final MemberClient members;
+    private final SkuClient skus;
     private final CurrentSettings settings;
 
-    Workbooks(Members members, Skus skus, CurrentSettings settings) {
+    Workbooks(MemberClient members, SkuClient skus, CurrentSettings settings) {
         this.members = members;
         this.skus = skus;
         this.settings = settings;

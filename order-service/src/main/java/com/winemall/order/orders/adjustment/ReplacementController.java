@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.ReplacementRules.Outcome;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
-import com.winemall.order.shop.UnclaimedStock;
+import com.winemall.order.shop.StockClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
@@ -49,13 +49,13 @@ class ReplacementController {
             new Problem(
                     "NO_STOCK_TO_REPLACE", 409, "There are too few bottles for the replacement");
 
-    private final UnclaimedStock stock;
+    private final StockClient stock;
     private final OrderBatches batches;
     private final OrderRepository orders;
     private final Idempotency idempotency;
 
     ReplacementController(
-            UnclaimedStock stock, OrderBatches batches, OrderRepository orders, Idempotency idempotency) {
+            StockClient stock, OrderBatches batches, OrderRepository orders, Idempotency idempotency) {
         this.stock = stock;
         this.batches = batches;
         this.orders = orders;

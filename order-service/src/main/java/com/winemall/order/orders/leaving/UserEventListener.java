@@ -17,9 +17,9 @@ class UserEventListener extends BatchListener<UserEvent> {
     private static final String NAME = "leaving";
 
     private final AccountBlockRepository blocks;
-    private final FormerCustomers formerCustomers;
+    private final FormerCustomerCleanupJob formerCustomers;
 
-    UserEventListener(AccountBlockRepository blocks, FormerCustomers formerCustomers) {
+    UserEventListener(AccountBlockRepository blocks, FormerCustomerCleanupJob formerCustomers) {
         super(Topics.USER_EVENTS, NAME);
         this.blocks = blocks;
         this.formerCustomers = formerCustomers;

@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -40,14 +40,14 @@ class CustomerOrderController {
 
     private final NewOrders newOrders;
     private final OrderRepository orders;
-    private final Members members;
+    private final MemberClient members;
     private final SeparationOfDuties duties;
     private final AgeCheck age;
 
     CustomerOrderController(
             NewOrders newOrders,
             OrderRepository orders,
-            Members members,
+            MemberClient members,
             SeparationOfDuties duties,
             AgeCheck age) {
         this.newOrders = newOrders;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.web;
 
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import org.springframework.stereotype.Component;
@@ -12,9 +12,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class LongHolds {
 
-    private final Members members;
+    private final MemberClient members;
 
-    LongHolds(Members members) {
+    LongHolds(MemberClient members) {
         this.members = members;
     }
 
@@ -31,7 +31,7 @@ public class LongHolds {
         if (order.customerId().equals(caller.id())) {
             caller.requireConfirmedEmail();
         } else if (members.withId(order.customerId(), Caller.currentAuthorization())
-                .filter(Members.Member::emailConfirmed)
+                .filter(MemberClient.Member::emailConfirmed)
                 .isEmpty()) {
             throw new ProblemException(
                     OrderProblem.CUSTOMER_NOT_CONFIRMED,

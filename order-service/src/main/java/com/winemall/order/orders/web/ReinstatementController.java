@@ -13,7 +13,7 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.rules.ReinstatementRules.Outcome;
 import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.UnclaimedStock;
+import com.winemall.order.shop.StockClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
@@ -48,7 +48,7 @@ class ReinstatementController {
     private final OrderBatches batches;
     private final OrderWatchers watchers;
     private final AnswerTimeouts timeouts;
-    private final UnclaimedStock stock;
+    private final StockClient stock;
     private final BuyerRepository buyers;
     private final DataLossGate dataLossGate;
     private final CurrentSettings shop;
@@ -59,7 +59,7 @@ class ReinstatementController {
             OrderBatches batches,
             OrderWatchers watchers,
             AnswerTimeouts timeouts,
-            UnclaimedStock stock,
+            StockClient stock,
             BuyerRepository buyers,
             DataLossGate dataLossGate,
             CurrentSettings shop,

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.OrderLimits;
 import com.winemall.order.orders.RaisedLimitRepository;
 import com.winemall.order.orders.RaisedLimitRepository.RaisedLimit;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -42,10 +42,10 @@ class UnpaidLimitController {
 
     private final RaisedLimitRepository raised;
     private final OrderLimits limits;
-    private final Members members;
+    private final MemberClient members;
     private final Clock clock;
 
-    UnpaidLimitController(RaisedLimitRepository raised, OrderLimits limits, Members members, Clock clock) {
+    UnpaidLimitController(RaisedLimitRepository raised, OrderLimits limits, MemberClient members, Clock clock) {
         this.raised = raised;
         this.limits = limits;
         this.members = members;

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Compares our payments with the provider's own records, in both directions. The audit does so for
-/// recent payments, [Reconciliation] each night for those of the last days. A difference is
+/// recent payments, [ReconciliationJob] each night for those of the last days. A difference is
 /// compared again each time, until it is settled. Payments that staff have recorded are left out.
 @Component
 class ProviderLedger implements Comparison {

@@ -45,7 +45,7 @@ class StripeProvider implements PaymentProvider {
     private static final String SETTINGS = "winemall.payments.stripe.";
     private static final long EVENTS_MAX = 100;
 
-    private final StripeCalls calls;
+    private final StripeApiClient calls;
     private final String shop;
     private final String publishableKey;
     private final String webhookSecret;
@@ -73,7 +73,7 @@ class StripeProvider implements PaymentProvider {
         requireMode("secret-key", secretKey, mode.get());
         requireMode("publishable-key", publishableKey, mode.get());
         StripeAmounts.requireChargeable(mode.get().currency());
-        this.calls = new StripeCalls(settings, secretKey, guard);
+        this.calls = new StripeApiClient(settings, secretKey, guard);
     }
 
     @Override
@@ -125,7 +125,7 @@ class StripeProvider implements PaymentProvider {
             var earlier = charge.reference();
             return new Opened(
                     earlier != null && isKept(earlier, charge) ? earlier : create(charge));
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             return new NotDone(e.reason());
         }
     }
@@ -172,7 +172,7 @@ class StripeProvider implements PaymentProvider {
             return intent.getAmount() == amountOf(charge)
                     ? authorization(intent)
                     : new Rejected("another amount was paid");
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             return e.authorization();
         }
     }
@@ -214,7 +214,7 @@ class StripeProvider implements PaymentProvider {
                 case "canceled" -> new CaptureRefused("the authorisation has ended");
                 default -> new Unknown(intent.getStatus());
             };
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());
         }
     }
@@ -233,7 +233,7 @@ class StripeProvider implements PaymentProvider {
                 case "succeeded" -> new AlreadyCaptured();
                 default -> new Unknown(intent.getStatus());
             };
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             return e.isMissing() ? new Released() : new Unknown(e.reason());
         }
     }
@@ -254,7 +254,7 @@ class StripeProvider implements PaymentProvider {
         var key = key(charge.orderId() + "/refund/" + request.name());
         try {
             return StripeRecords.answer(calls.send(stripe -> stripe.refunds().create(params, key)));
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             if (!(e.authorization() instanceof Declined)) {
                 return new Unknown(e.reason());
             }
@@ -274,7 +274,7 @@ class StripeProvider implements PaymentProvider {
                     .flatMap(this::look)
                     .map(intent -> StripeRecords.intent(intent, disputesOf(intent)))
                     .orElseGet(NotKnown::new);
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());
         }
     }
@@ -290,7 +290,7 @@ class StripeProvider implements PaymentProvider {
                             .map(method -> method.getCard())
                             .map(card -> card.getFingerprint())
                             .orElse(null));
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());
         }
     }
@@ -314,7 +314,7 @@ class StripeProvider implements PaymentProvider {
                 PaymentIntentRetrieveParams.builder().addExpand("latest_charge.refunds").build();
         try {
             return Optional.of(calls.send(stripe -> stripe.paymentIntents().retrieve(id, params)));
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             if (e.isMissing()) {
                 return Optional.empty();
             }
@@ -349,7 +349,7 @@ class StripeProvider implements PaymentProvider {
                             .toList();
             return new LedgerPage(
                     entries, events.getHasMore() ? events.getData().getLast().getId() : null);
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             throw new LedgerUnavailableException(e.reason(), e.isKeyRefused());
         }
     }
@@ -366,7 +366,7 @@ class StripeProvider implements PaymentProvider {
                                     intent.getMetadata().getOrDefault(StripeEvents.ORDER, "")))
                     .<Notice>map(order -> new About(order, null))
                     .orElseGet(Irrelevant::new);
-        } catch (StripeCalls.CallFailedException e) {
+        } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());
         }
     }

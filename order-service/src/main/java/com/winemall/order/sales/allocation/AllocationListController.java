@@ -6,7 +6,7 @@ import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.web.KnownSales;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
@@ -41,9 +41,9 @@ class AllocationListController {
 
     private final SaleRepository sales;
     private final KnownSales known;
-    private final Members members;
+    private final MemberClient members;
 
-    AllocationListController(SaleRepository sales, KnownSales known, Members members) {
+    AllocationListController(SaleRepository sales, KnownSales known, MemberClient members) {
         this.sales = sales;
         this.known = known;
         this.members = members;

@@ -3,7 +3,7 @@ package com.winemall.order.sales.allocation;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.core.rules.NewAllocationList;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.shop.Members.Member;
+import com.winemall.order.shop.MemberClient.Member;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.util.ArrayList;

@@ -9,9 +9,9 @@ import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleViews;
 import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.Holidays;
-import com.winemall.order.shop.Members;
-import com.winemall.order.shop.Members.Member;
+import com.winemall.order.shop.HolidayCache;
+import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.MemberClient.Member;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
@@ -55,9 +55,9 @@ class GrantController {
     private final SaleChanges changes;
     private final SaleViews views;
     private final AgeCheck age;
-    private final Members members;
+    private final MemberClient members;
     private final Idempotency idempotency;
-    private final Holidays holidays;
+    private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
 
     GrantController(
@@ -65,9 +65,9 @@ class GrantController {
             SaleChanges changes,
             SaleViews views,
             AgeCheck age,
-            Members members,
+            MemberClient members,
             Idempotency idempotency,
-            Holidays holidays,
+            HolidayCache holidays,
             DataLossGate dataLossGate) {
         this.known = known;
         this.changes = changes;

@@ -7,7 +7,7 @@ import com.winemall.order.sales.core.sale.SaleRefusal;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleViews;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;
@@ -45,14 +45,14 @@ class NewListController {
     private final KnownSales known;
     private final SaleChanges changes;
     private final SaleViews views;
-    private final Members members;
+    private final MemberClient members;
     private final ColumnChoices choices;
 
     NewListController(
             KnownSales known,
             SaleChanges changes,
             SaleViews views,
-            Members members,
+            MemberClient members,
             ColumnChoices choices) {
         this.known = known;
         this.changes = changes;

@@ -4,7 +4,7 @@ import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.KnownSales;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -36,11 +36,11 @@ class SuggestionController {
     private final SaleRepository sales;
     private final KnownSales known;
     private final BuyerRepository buyers;
-    private final Members members;
+    private final MemberClient members;
     private final Clock clock;
 
     SuggestionController(
-            SaleRepository sales, KnownSales known, BuyerRepository buyers, Members members, Clock clock) {
+            SaleRepository sales, KnownSales known, BuyerRepository buyers, MemberClient members, Clock clock) {
         this.sales = sales;
         this.known = known;
         this.buyers = buyers;

@@ -31,7 +31,7 @@ record BeaconSettings(
         }
     }
 
-    /// A chain with the scheme [DrandBeacon#SCHEME]. The default is drand's quicknet.
+    /// A chain with the scheme [DrandBeaconClient#SCHEME]. The default is drand's quicknet.
     ///
     /// @param genesisTime the time of round 1, in seconds since the Unix epoch
     /// @param period the interval between rounds, in seconds
@@ -52,7 +52,7 @@ record BeaconSettings(
                     || period < 1) {
                 throw new InvalidSettingException(
                         "winemall.beacon.chain",
-                        "is not a chain with the scheme " + DrandBeacon.SCHEME,
+                        "is not a chain with the scheme " + DrandBeaconClient.SCHEME,
                         "Copy its hash, public key, genesis time and period from its /info");
             }
         }

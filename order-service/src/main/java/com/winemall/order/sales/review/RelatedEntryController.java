@@ -3,7 +3,7 @@ package com.winemall.order.sales.review;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.sales.web.SaleProblem;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
@@ -26,9 +26,9 @@ class RelatedEntryController {
 
     private final RelatedEntryRepository related;
     private final KnownSales known;
-    private final Members members;
+    private final MemberClient members;
 
-    RelatedEntryController(RelatedEntryRepository related, KnownSales known, Members members) {
+    RelatedEntryController(RelatedEntryRepository related, KnownSales known, MemberClient members) {
         this.related = related;
         this.known = known;
         this.members = members;
@@ -75,7 +75,7 @@ class RelatedEntryController {
 
     private record InGroup(int index, RelatedEntryRepository.Entrant entrant) {
 
-        RelatedEntry view(Relations.Group<?> group, Members.@Nullable Member member) {
+        RelatedEntry view(Relations.Group<?> group, MemberClient.@Nullable Member member) {
             return new RelatedEntry(
                     index + 1,
                     group.members().size(),

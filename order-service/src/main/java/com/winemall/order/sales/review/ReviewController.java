@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.sales.web.KnownSales;
-import com.winemall.order.shop.Members;
+import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
@@ -44,14 +44,14 @@ class ReviewController {
     private final KnownSales known;
     private final OrderRepository orders;
     private final OrderBatches batches;
-    private final Members members;
+    private final MemberClient members;
 
     ReviewController(
             ReviewRepository reviews,
             KnownSales known,
             OrderRepository orders,
             OrderBatches batches,
-            Members members) {
+            MemberClient members) {
         this.reviews = reviews;
         this.known = known;
         this.orders = orders;
@@ -163,7 +163,7 @@ class ReviewController {
             @Nullable String clearedBy) {
 
         static ReviewedOrder of(
-                Order order, ReviewRepository.Row row, Map<CustomerId, Members.Member> people) {
+                Order order, ReviewRepository.Row row, Map<CustomerId, MemberClient.Member> people) {
             var member = people.get(order.customerId());
             var fulfilment = order.fulfilment();
             return new ReviewedOrder(

@@ -30,7 +30,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// The table `order_review`. Each change of a paid order of a reviewed release makes its row due
-/// for [ReviewCalls]. An order that awaits an offline payment counts as paid here, because it can
+/// for [OrderReviewJob]. An order that awaits an offline payment counts as paid here, because it can
 /// leave the shop seconds after its money.
 @Repository
 class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPolicyProvider {

@@ -12,7 +12,7 @@ import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.CustomerActions.OwnRequest;
 import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.Holidays;
+import com.winemall.order.shop.HolidayCache;
 import com.winemall.order.shop.OpeningGate;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
@@ -60,7 +60,7 @@ class AllocationRequestController {
     private final OrderWatchers watchers;
     private final KnownSales known;
     private final ActionsByKind actions;
-    private final Holidays holidays;
+    private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
     private final OpeningGate opening;
     private final IdGenerator ids;
@@ -71,7 +71,7 @@ class AllocationRequestController {
             OrderWatchers watchers,
             KnownSales known,
             ActionsByKind actions,
-            Holidays holidays,
+            HolidayCache holidays,
             DataLossGate dataLossGate,
             OpeningGate opening,
             IdGenerator ids) {

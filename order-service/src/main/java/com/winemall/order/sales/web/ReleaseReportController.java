@@ -46,7 +46,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 class ReleaseReportController {
 
     private final BallotActions entrants;
-    private final PublishedBallots ballots;
+    private final PublishedBallotCache ballots;
     private final LotRepository lots;
     private final KnownSales known;
     private final StatisticsRecorder statistics;
@@ -57,7 +57,7 @@ class ReleaseReportController {
 
     ReleaseReportController(
             BallotActions entrants,
-            PublishedBallots ballots,
+            PublishedBallotCache ballots,
             LotRepository lots,
             KnownSales known,
             StatisticsRecorder statistics,

@@ -17,7 +17,7 @@ import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.web.EntryController.NewEntry;
 import com.winemall.order.sales.web.EntryController.WantedItem;
 import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.Holidays;
+import com.winemall.order.shop.HolidayCache;
 import com.winemall.order.shop.OpeningGate;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
@@ -46,7 +46,7 @@ class SaleEntries implements EntryApi<EnterSale> {
     private final JsonMapper json;
     private final EnterReleaseHandler entering;
     private final KnownSales known;
-    private final Holidays holidays;
+    private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
     private final OpeningGate opening;
     private final EntryAnswers answers;
@@ -59,7 +59,7 @@ class SaleEntries implements EntryApi<EnterSale> {
             JsonMapper json,
             EnterReleaseHandler entering,
             KnownSales known,
-            Holidays holidays,
+            HolidayCache holidays,
             DataLossGate dataLossGate,
             OpeningGate opening,
             EntryAnswers answers,

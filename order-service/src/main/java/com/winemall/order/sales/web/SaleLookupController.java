@@ -5,7 +5,7 @@ import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.StoryRepository;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
-import com.winemall.order.shop.Holidays;
+import com.winemall.order.shop.HolidayCache;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.SaleLookup.Opening;
 import com.winemall.starter.clients.api.SaleLookupApi;
@@ -31,7 +31,7 @@ class SaleLookupController implements SaleLookupApi {
     private final SaleRepository sales;
     private final StoryRepository stories;
     private final KnownSales known;
-    private final Holidays holidays;
+    private final HolidayCache holidays;
     private final Clock clock;
 
     SaleLookupController(
@@ -39,7 +39,7 @@ class SaleLookupController implements SaleLookupApi {
             SaleRepository sales,
             StoryRepository stories,
             KnownSales known,
-            Holidays holidays,
+            HolidayCache holidays,
             Clock clock) {
         this.views = views;
         this.sales = sales;

@@ -31,7 +31,7 @@ public class SaleViews {
     private static final Problem OVER_ALLOCATED =
             new Problem("OVER_ALLOCATED", 409, "The allocation has too few units for this");
 
-    private final PublishedBallots ballots;
+    private final PublishedBallotCache ballots;
     private final Pools pools;
     private final LotteryRepository lotteries;
     private final AllocationRepository allocations;
@@ -39,7 +39,7 @@ public class SaleViews {
     private final Clock clock;
 
     SaleViews(
-            PublishedBallots ballots,
+            PublishedBallotCache ballots,
             Pools pools,
             LotteryRepository lotteries,
             AllocationRepository allocations,

@@ -31,10 +31,10 @@ import tools.jackson.databind.json.JsonMapper;
 class CustomerLeftIT {
 
     private final JdbcClient jdbc;
-    private final FormerCustomers customers;
+    private final FormerCustomerCleanupJob customers;
     @AutoClose private final Shop shop;
 
-    CustomerLeftIT(JdbcClient jdbc, FormerCustomers customers, @LocalServerPort int port) {
+    CustomerLeftIT(JdbcClient jdbc, FormerCustomerCleanupJob customers, @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.customers = customers;
         this.shop = new Shop(port);

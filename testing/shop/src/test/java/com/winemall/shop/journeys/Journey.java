@@ -3,7 +3,7 @@ package com.winemall.shop.journeys;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.Ledger;
+import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MallClient.Answer;
 import com.winemall.shop.Merchant;
 import com.winemall.shop.Shop;
@@ -18,7 +18,7 @@ abstract class Journey {
 
     Shop shop;
     Merchant merchant;
-    private Ledger.Totals before;
+    private LedgerClient.Totals before;
 
     @BeforeEach
     void enter_the_shop(Shop shop) {

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Ledger;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.LedgerClient;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
-import com.winemall.local.client.SignUps;
+import com.winemall.local.client.OfferClient;
+import com.winemall.local.client.SignUpClient;
 import com.winemall.local.client.UnexpectedResponseException;
 import com.winemall.local.demo.OrderDemo;
 import java.io.PrintWriter;
@@ -82,10 +82,10 @@ class ComposeIT {
         var demo =
                 new OrderDemo(
                         mall,
-                        new Mailbox(composed.mailbox()),
-                        new Ledger(composed.payments()),
+                        new MailboxClient(composed.mailbox()),
+                        new LedgerClient(composed.payments()),
                         admin(),
-                        new SignUps(mall)::make,
+                        new SignUpClient(mall)::make,
                         WINDOW,
                         OUT);
 
@@ -113,8 +113,8 @@ class ComposeIT {
     ///
     /// @param disturbance the fault to inject while the orders are placed
     private static void everyOrderEnds(Runnable disturbance) {
-        var customers = new SignUps(mall).make(CUSTOMERS);
-        var wine = new Offers(mall, admin()).wine("Scarce", UNITS);
+        var customers = new SignUpClient(mall).make(CUSTOMERS);
+        var wine = new OfferClient(mall, admin()).wine("Scarce", UNITS);
         var placed = new AtomicInteger();
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -143,8 +143,8 @@ class ComposeIT {
 
     @Test
     void data_in_volumes_survive_new_containers() {
-        var customers = new SignUps(mall).make(1);
-        var wine = new Offers(mall, admin()).wine("Kept", 1);
+        var customers = new SignUpClient(mall).make(1);
+        var wine = new OfferClient(mall, admin()).wine("Kept", 1);
         var order = place(customers.getFirst(), wine, UUID.randomUUID());
 
         composed.down();

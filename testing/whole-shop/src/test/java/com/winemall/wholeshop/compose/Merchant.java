@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -87,7 +87,7 @@ final class Merchant {
     }
 
     String addWine(int bottles) {
-        return new Offers(shop, token).wine("Installed", bottles);
+        return new OfferClient(shop, token).wine("Installed", bottles);
     }
 
     /// Orders a bottle, and records its transfer. Staff can do so before the shop has opened.

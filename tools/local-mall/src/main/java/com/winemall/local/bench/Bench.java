@@ -2,9 +2,9 @@ package com.winemall.local.bench;
 
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Ledger;
+import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Parts;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -27,8 +27,8 @@ public final class Bench {
     private static final int KINDS_OF_ORDERS = 3;
 
     private final URI gateway;
-    private final Offers offers;
-    private final Ledger ledger;
+    private final OfferClient offers;
+    private final LedgerClient ledger;
     private final String admin;
     private final Meter meter;
     private final Load load;
@@ -38,12 +38,12 @@ public final class Bench {
             Parts parts,
             URI gateway,
             MallClient mall,
-            Ledger ledger,
+            LedgerClient ledger,
             String adminToken,
             Load load,
             PrintWriter out) {
         this.gateway = gateway;
-        this.offers = new Offers(mall, adminToken);
+        this.offers = new OfferClient(mall, adminToken);
         this.ledger = ledger;
         this.admin = adminToken;
         this.meter = new Meter(parts, load, out);
@@ -114,7 +114,7 @@ public final class Bench {
     private boolean sell(String kind, OrderClient client, int orders, Purchases purchases) {
         long before = ledger.totals().captured();
         boolean allRight = meter.measure(kind, "paid", orders, purchases);
-        long expected = purchases.paid() * Offers.PRICE;
+        long expected = purchases.paid() * OfferClient.PRICE;
         long taken = ledger.totals().captured() - before;
         out.printf("    pay to PREPARING   %s%n", purchases.latencies());
         out.printf(

@@ -6,7 +6,7 @@ import static com.winemall.local.bench.Tab.now;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.Customers.Login;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.JvmUsage;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Parts;
@@ -49,7 +49,7 @@ public final class CrowdBench {
 
     private final Parts parts;
     private final List<URI> gateways;
-    private final Offers offers;
+    private final OfferClient offers;
     private final String admin;
     private final PrintWriter out;
     private final Results results = new Results();
@@ -61,7 +61,7 @@ public final class CrowdBench {
             Parts parts, List<URI> gateways, MallClient mall, String adminToken, PrintWriter out) {
         this.parts = parts;
         this.gateways = gateways;
-        this.offers = new Offers(mall, adminToken);
+        this.offers = new OfferClient(mall, adminToken);
         this.admin = adminToken;
         this.out = out;
     }

@@ -6,7 +6,7 @@ import com.winemall.local.bench.Load;
 import com.winemall.local.bench.Sale;
 import com.winemall.local.bench.Visitors;
 import com.winemall.local.client.Addresses;
-import com.winemall.local.client.Ledger;
+import com.winemall.local.client.LedgerClient;
 import com.winemall.local.parts.Part;
 import java.net.URI;
 import java.time.Duration;
@@ -127,7 +127,7 @@ public final class BenchCommand implements Callable<Integer> {
                 context.parts(),
                 Addresses.gateway(context.settings()),
                 context.mall(),
-                new Ledger(Addresses.PAYMENTS),
+                new LedgerClient(Addresses.PAYMENTS),
                 context.adminToken(),
                 load,
                 spec.commandLine().getOut());

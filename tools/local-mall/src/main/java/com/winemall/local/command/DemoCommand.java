@@ -3,10 +3,10 @@ package com.winemall.local.command;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Ledger;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.LedgerClient;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.SignUps;
+import com.winemall.local.client.SignUpClient;
 import com.winemall.local.demo.AllocationDemo;
 import com.winemall.local.demo.BallotDemo;
 import com.winemall.local.demo.BotsDemo;
@@ -93,7 +93,7 @@ public final class DemoCommand implements Callable<Integer> {
         if (gateway != null) {
             var mall = new MallClient(gateway);
             var token = mall.login(adminEmail, adminPassword);
-            return verdict(run(mall, token, new SignUps(mall)::make, paymentWindow));
+            return verdict(run(mall, token, new SignUpClient(mall)::make, paymentWindow));
         }
         var context = Context.current();
         var token = context.adminToken();
@@ -119,8 +119,8 @@ public final class DemoCommand implements Callable<Integer> {
             throws InterruptedException {
         return new OrderDemo(
                         mall,
-                        new Mailbox(mailbox),
-                        new Ledger(payments),
+                        new MailboxClient(mailbox),
+                        new LedgerClient(payments),
                         adminToken,
                         customers,
                         window,
@@ -174,7 +174,7 @@ public final class DemoCommand implements Callable<Integer> {
         return verdict(
                 new PickupDemo(
                                 context.mall(),
-                                new Mailbox(Addresses.MAILBOX),
+                                new MailboxClient(Addresses.MAILBOX),
                                 admin,
                                 Customers.make(1, admin).getFirst(),
                                 context.settings(),
@@ -192,7 +192,7 @@ public final class DemoCommand implements Callable<Integer> {
         return verdict(
                 new AllocationDemo(
                                 context.mall(),
-                                new Mailbox(Addresses.MAILBOX),
+                                new MailboxClient(Addresses.MAILBOX),
                                 context.adminToken(),
                                 () -> crash(context, "order-service"),
                                 out())

@@ -2,9 +2,9 @@ package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ public final class AllocationDemo extends Demo {
     private static final Duration TIME_TO_PAY_A_REQUEST = Duration.ofSeconds(30);
     private static final Pattern TOKEN = Pattern.compile("token=(\\S+)");
 
-    private final Mailbox mailbox;
+    private final MailboxClient mailbox;
     private final Runnable crash;
 
     /// In the order of the merchant's list.
@@ -50,7 +50,7 @@ public final class AllocationDemo extends Demo {
 
     /// @param crash an action that kills order-service and waits until it is ready again
     public AllocationDemo(
-            MallClient mall, Mailbox mailbox, String adminToken, Runnable crash, PrintWriter out) {
+            MallClient mall, MailboxClient mailbox, String adminToken, Runnable crash, PrintWriter out) {
         super(mall, adminToken, out);
         this.mailbox = mailbox;
         this.crash = crash;
@@ -61,7 +61,7 @@ public final class AllocationDemo extends Demo {
         step("%d customers, %d bottles.", CUSTOMERS, BOTTLES);
         customers.addAll(Customers.make(CUSTOMERS - LEAVING, admin));
         customers.addAll(190, signUp());
-        var wine = new Offers(mall, admin).wine("Allocation Cuvée", BOTTLES);
+        var wine = new OfferClient(mall, admin).wine("Allocation Cuvée", BOTTLES);
 
         theMerchantSendsTheOffers(wine);
         theCustomersDecide();

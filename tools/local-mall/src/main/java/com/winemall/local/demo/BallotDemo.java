@@ -4,7 +4,7 @@ import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.demo.VerifyBallotScript.Place;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -115,7 +115,7 @@ public final class BallotDemo extends Demo {
         step(
                 "A ballot offers three wines with %s bottles. A person can win %d of the wines.",
                 BOTTLES, WINS_MAX);
-        var offers = new Offers(mall, admin);
+        var offers = new OfferClient(mall, admin);
         wines = BOTTLES.stream().map(bottles -> offers.wine("Drawn", bottles)).toList();
         var items =
                 IntStream.range(0, wines.size())

@@ -3,7 +3,7 @@ package com.winemall.local.demo;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Parts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -236,7 +236,7 @@ public final class BotsDemo extends Demo {
     }
 
     private Release plan(Map<String, Object> safeguards, Instant start) {
-        var offers = new Offers(mall, admin);
+        var offers = new OfferClient(mall, admin);
         var id =
                 offers.plannedEvent(
                         "Contested",

@@ -4,7 +4,7 @@ import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class CounterDemo extends Demo {
         step(
                 "The merchant adds %d bottles, gives the POS an API key, and allows payment at pick-up.",
                 BOTTLES);
-        wine = new Offers(mall, admin).wine("Counter Cuvée", BOTTLES, Map.of("sku", sku));
+        wine = new OfferClient(mall, admin).wine("Counter Cuvée", BOTTLES, Map.of("sku", sku));
         var key =
                 mall.post("/api/keys", admin, Map.of("name", sku, "roles", List.of("CELLAR")))
                         .expect(201)
@@ -260,7 +260,7 @@ public final class CounterDemo extends Demo {
         var collected = whoseOrderHas("status", "COLLECTED").stream().map(this::orderOf).toList();
         step(
                 "%d orders were picked up, %d of them paid in the store.",
-                collected.size(), cash.get() / Offers.PRICE);
+                collected.size(), cash.get() / OfferClient.PRICE);
         check("bottles that left the store", BOTTLES, BOTTLES - shelf.get());
         check("bottles handed over twice", 0, Math.max(0, -shelf.get()));
         check("POS receipts, each recorded once", receipts.get(), recordedOnce.get());

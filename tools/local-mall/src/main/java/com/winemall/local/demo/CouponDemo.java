@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.demo.Rush.ClickResult;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class CouponDemo extends Demo {
     public boolean run() throws InterruptedException {
         step("%,d customers and a campaign of %d coupons.", CUSTOMERS, COUPONS);
         var customers = Customers.make(CUSTOMERS, admin);
-        var campaign = new Offers(mall, admin).campaign("Rush", COUPONS);
+        var campaign = new OfferClient(mall, admin).campaign("Rush", COUPONS);
 
         var rush = claimAtOnce(customers, campaign);
         var assigned = rush.withOutcome("ASSIGNED");

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class InvoicesDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("The merchant enables invoices and payment by bank transfer.");
-        wine = new Offers(mall, admin).wine("Invoiced Cuvée", CUSTOMERS * BOTTLES_EACH);
+        wine = new OfferClient(mall, admin).wine("Invoiced Cuvée", CUSTOMERS * BOTTLES_EACH);
         var usual = get("/api/settings").get("settings");
         var methods = withTransfer(usual.get("waysToPay"));
         try {

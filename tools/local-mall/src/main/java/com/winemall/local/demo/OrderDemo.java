@@ -3,10 +3,10 @@ package com.winemall.local.demo;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Ledger;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.LedgerClient;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,8 +28,8 @@ public final class OrderDemo extends Demo {
     private static final int UNPAID = UNITS - PAYERS;
     private static final int MAILS = 2 * CUSTOMERS + 2 * UNPAID;
 
-    private final Mailbox mailbox;
-    private final Ledger ledger;
+    private final MailboxClient mailbox;
+    private final LedgerClient ledger;
     private final IntFunction<List<Customer>> customers;
     private final Duration window;
 
@@ -37,8 +37,8 @@ public final class OrderDemo extends Demo {
     /// @param window the payment window
     public OrderDemo(
             MallClient mall,
-            Mailbox mailbox,
-            Ledger ledger,
+            MailboxClient mailbox,
+            LedgerClient ledger,
             String adminToken,
             IntFunction<List<Customer>> customers,
             Duration window,
@@ -52,7 +52,7 @@ public final class OrderDemo extends Demo {
 
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
-        var wine = new Offers(mall, admin).wine("Demo Cuvée", UNITS);
+        var wine = new OfferClient(mall, admin).wine("Demo Cuvée", UNITS);
         var crowd = new Crowd(mall, customers.apply(CUSTOMERS), out);
         var before = ledger.totals();
 
@@ -111,7 +111,7 @@ public final class OrderDemo extends Demo {
         check("bottles reserved", UNITS, stock(wine, "held"));
     }
 
-    private void halfOfTheWinnersPay(Crowd payers, Ledger.Totals before)
+    private void halfOfTheWinnersPay(Crowd payers, LedgerClient.Totals before)
             throws InterruptedException {
         step("%d of the customers who got one pay.", payers.size());
         check("payments accepted", PAYERS, payers.payAtOnce());
@@ -149,7 +149,7 @@ public final class OrderDemo extends Demo {
         check("orders paid, second round (PREPARING)", UNPAID, buyers.count("PREPARING"));
     }
 
-    private void checkTotals(String wine, Ledger.Totals before, long paid) {
+    private void checkTotals(String wine, LedgerClient.Totals before, long paid) {
         var now = ledger.totals();
         check("total captured for PREPARING orders (KRW)", paid, captured(before));
         check("authorised but not captured (KRW)", 0, now.held() - before.held());
@@ -157,7 +157,7 @@ public final class OrderDemo extends Demo {
         checkStock(wine, 0);
     }
 
-    private long captured(Ledger.Totals before) {
+    private long captured(LedgerClient.Totals before) {
         return ledger.totals().captured() - before.captured();
     }
 

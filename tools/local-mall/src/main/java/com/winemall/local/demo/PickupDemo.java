@@ -2,10 +2,10 @@ package com.winemall.local.demo;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Settings;
 import java.io.PrintWriter;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class PickupDemo extends Demo {
     private static final Pattern CONFIRMATION = Pattern.compile("/confirm\\?token=([\\w.-]+)");
     private static final Pattern PICKUP_CODE = Pattern.compile("Pick-up code: (\\d+)");
 
-    private final Mailbox mailbox;
+    private final MailboxClient mailbox;
     private final Customer other;
     private final Settings settings;
 
@@ -33,7 +33,7 @@ public final class PickupDemo extends Demo {
     /// @param settings the mall's settings
     public PickupDemo(
             MallClient mall,
-            Mailbox mailbox,
+            MailboxClient mailbox,
             String adminToken,
             Customer other,
             Settings settings,
@@ -46,7 +46,7 @@ public final class PickupDemo extends Demo {
 
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
-        var offers = new Offers(mall, admin);
+        var offers = new OfferClient(mall, admin);
         var wine = offers.wine("Pick-up Cuvée", 1);
         // The end of an id is random.
         var email = "kim-" + wine.substring(wine.lastIndexOf('-') + 1) + "@example.com";

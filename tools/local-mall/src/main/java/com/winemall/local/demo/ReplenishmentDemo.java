@@ -4,7 +4,7 @@ import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public final class ReplenishmentDemo extends Demo {
         var backorders = new Crowd(mall, customers.subList(CUSTOMERS, CUSTOMERS + BACKORDERS), out);
         var adManager = "ads." + customers.getFirst().id() + "@winemall.local";
         var wine =
-                new Offers(mall, admin)
+                new OfferClient(mall, admin)
                         .wine(
                                 "Shelf Cuvée",
                                 UNITS,

@@ -3,7 +3,7 @@ package com.winemall.local.demo;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.demo.Rush.ClickResult;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public final class SaleEventDemo extends Demo {
     public boolean run() throws InterruptedException {
         step("%,d customers, %d bottles.", CUSTOMERS, UNITS);
         var customers = Customers.make(CUSTOMERS, admin);
-        var offers = new Offers(mall, admin);
+        var offers = new OfferClient(mall, admin);
         var wine = offers.wine("Rush Cuvée", UNITS);
         var event =
                 offers.event(

@@ -4,7 +4,7 @@ import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.JvmUsage;
 import com.winemall.local.parts.Part;
 import java.io.PrintWriter;
@@ -112,7 +112,7 @@ public final class SoakDemo extends Demo {
     }
 
     private void play(Part victim) throws InterruptedException {
-        var offers = new Offers(mall, admin);
+        var offers = new OfferClient(mall, admin);
         var shelf = offers.wine("Everyday", CUSTOMERS);
         var release = offers.event("Soak", offers.wine("Soak", BOTTLES), BOTTLES);
         var campaign = offers.campaign("Soak", CUSTOMERS);

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
-import com.winemall.local.client.Offers;
+import com.winemall.local.client.OfferClient;
 import com.winemall.local.client.OrderRequest;
 import com.winemall.local.client.UnexpectedResponseException;
 import java.io.UncheckedIOException;
@@ -184,7 +184,7 @@ final class Experiment {
         var customers = Customers.make(CUSTOMERS, admin.get());
         var wine =
                 last == null
-                        ? new Offers(mall, admin.get()).wine("Unlucky Cuvée", UNITS, REORDERED)
+                        ? new OfferClient(mall, admin.get()).wine("Unlucky Cuvée", UNITS, REORDERED)
                         : last.wine();
         var next = new Visit(clock.instant().plus(VISIT), customers, wine);
         visit = next;

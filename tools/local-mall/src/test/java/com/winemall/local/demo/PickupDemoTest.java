@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Mailbox;
+import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.parts.Settings;
 import java.io.IOException;
@@ -136,7 +136,7 @@ class PickupDemoTest {
         var lee = new Customer("lee", "lee@example.com", "Lee", "lee");
         return new PickupDemo(
                         new MallClient(address),
-                        new Mailbox(address),
+                        new MailboxClient(address),
                         "admin",
                         lee,
                         settings,

@@ -1,8 +1,8 @@
 package com.winemall.simulators.payments;
 
-import com.winemall.simulators.web.Callback;
+import com.winemall.simulators.web.CallbackClient;
 import com.winemall.simulators.web.Delays;
-import com.winemall.simulators.web.SignedCallback;
+import com.winemall.simulators.web.SignedCallbackClient;
 import jakarta.annotation.PreDestroy;
 import java.time.Clock;
 import java.util.Map;
@@ -18,14 +18,14 @@ class PaymentWebhooks {
 
     private static final long RETRIES_MAX = 7;
 
-    private final SignedCallback shop;
+    private final SignedCallbackClient shop;
     private final CheckoutSettings settings;
     private final Delays delays;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     PaymentWebhooks(CheckoutSettings settings, JsonMapper json, Clock clock, Delays delays) {
-        var callback = new Callback(settings.notificationsTo(), RETRIES_MAX);
-        this.shop = new SignedCallback(callback, settings.notificationsSecret(), json, clock);
+        var callback = new CallbackClient(settings.notificationsTo(), RETRIES_MAX);
+        this.shop = new SignedCallbackClient(callback, settings.notificationsSecret(), json, clock);
         this.settings = settings;
         this.delays = delays;
     }

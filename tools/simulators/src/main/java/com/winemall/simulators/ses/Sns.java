@@ -1,6 +1,6 @@
 package com.winemall.simulators.ses;
 
-import com.winemall.simulators.web.Callback;
+import com.winemall.simulators.web.CallbackClient;
 import jakarta.annotation.PreDestroy;
 import java.time.Clock;
 import java.time.format.DateTimeFormatter;
@@ -36,14 +36,14 @@ class Sns {
             List.of("Message", "MessageId", "Timestamp", "TopicArn", "Type");
 
     private final SnsSigningKey key;
-    private final Callback subscriber;
+    private final CallbackClient subscriber;
     private final JsonMapper json;
     private final Clock clock;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     Sns(SnsSigningKey key, SesSimulatorSettings settings, JsonMapper json, Clock clock) {
         this.key = key;
-        this.subscriber = new Callback(settings.feedbackTo(), RETRIES_MAX);
+        this.subscriber = new CallbackClient(settings.feedbackTo(), RETRIES_MAX);
         this.json = json;
         this.clock = clock;
     }

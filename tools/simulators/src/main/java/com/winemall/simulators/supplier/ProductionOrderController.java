@@ -25,14 +25,14 @@ import org.springframework.web.bind.annotation.RestController;
 class ProductionOrderController {
 
     private final ProductionOrderRepository orders;
-    private final Production production;
+    private final ProductionJob production;
     private final Behaviour behaviour;
     private final SettingsChange change;
     private final Clock clock;
 
     ProductionOrderController(
             ProductionOrderRepository orders,
-            Production production,
+            ProductionJob production,
             Behaviour behaviour,
             SettingsChange change,
             Clock clock) {

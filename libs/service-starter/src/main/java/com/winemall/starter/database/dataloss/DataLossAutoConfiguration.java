@@ -5,5 +5,5 @@ import org.springframework.context.annotation.Import;
 
 /// Provides [DataLosses].
 @AutoConfiguration
-@Import({PublishedHeartbeats.class, DataLossDetector.class, DataLosses.class, DataLossRepository.class})
+@Import({HeartbeatTopicClient.class, DataLossDetector.class, DataLosses.class, DataLossRepository.class})
 public class DataLossAutoConfiguration {}

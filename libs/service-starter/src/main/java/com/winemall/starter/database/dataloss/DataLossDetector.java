@@ -1,7 +1,7 @@
 package com.winemall.starter.database.dataloss;
 
 import com.winemall.starter.Worker;
-import com.winemall.starter.database.dataloss.PublishedHeartbeats.Published;
+import com.winemall.starter.database.dataloss.HeartbeatTopicClient.Published;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
@@ -23,7 +23,7 @@ class DataLossDetector extends Worker {
 
     private final DataLosses dataLosses;
     private final DataLossRepository tables;
-    private final PublishedHeartbeats published;
+    private final HeartbeatTopicClient published;
     private final String service;
     private final Semaphore unpublished = new Semaphore(0);
     private volatile @Nullable UUID database;
@@ -33,7 +33,7 @@ class DataLossDetector extends Worker {
     DataLossDetector(
             DataLosses dataLosses,
             DataLossRepository tables,
-            PublishedHeartbeats published,
+            HeartbeatTopicClient published,
             Environment environment) {
         super("heartbeats");
         this.dataLosses = dataLosses;

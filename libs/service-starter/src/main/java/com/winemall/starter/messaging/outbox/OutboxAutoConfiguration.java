@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Import;
 @Import({
     Outbox.class,
     OutboxSender.class,
-    OutboxSweeper.class,
+    OutboxSweepJob.class,
     OutboxRepository.class,
     ResendWatermarkFactory.class,
     RushDetector.class

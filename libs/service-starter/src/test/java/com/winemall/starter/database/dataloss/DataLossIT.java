@@ -78,7 +78,7 @@ class DataLossIT {
                 .isEqualTo(
                         Map.of(
                                 service,
-                                new PublishedHeartbeats.DataLossState(true, loss.noticedAt())));
+                                new HeartbeatTopicClient.DataLossState(true, loss.noticedAt())));
         assertThat(new Instance().dataLosses.open()).contains(loss);
     }
 
@@ -220,15 +220,15 @@ class DataLossIT {
     private final class Instance {
 
         final MeterRegistry meters = new SimpleMeterRegistry();
-        final PublishedHeartbeats published;
+        final HeartbeatTopicClient published;
         final DataLosses dataLosses;
         final DataLossDetector detector;
 
         Instance() {
-            this(new PublishedHeartbeats(kafka));
+            this(new HeartbeatTopicClient(kafka));
         }
 
-        Instance(PublishedHeartbeats published) {
+        Instance(HeartbeatTopicClient published) {
             var tables = new DataLossRepository(jdbc);
             this.published = published;
             dataLosses = new DataLosses(tables, transaction, UUID::randomUUID, meters);
@@ -270,7 +270,7 @@ class DataLossIT {
         }
     }
 
-    private static final class FailingHeartbeats extends PublishedHeartbeats {
+    private static final class FailingHeartbeats extends HeartbeatTopicClient {
 
         volatile boolean isDown = true;
 

@@ -2,7 +2,7 @@ package com.winemall.starter.messaging.deadletter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.time.Clock;
@@ -22,12 +22,12 @@ class DeadLetterRetentionIT {
                 new DriverManagerDataSource(Backends.get().freshDatabase(), "postgres", "postgres");
         Flyway.configure().dataSource(database).locations("classpath:db/starter").load().migrate();
         var jdbc = JdbcClient.create(database);
-        add(jdbc, Housekeeping.BATCH_MAX + 100, "REDRIVEN", 91);
+        add(jdbc, HousekeepingJob.BATCH_MAX + 100, "REDRIVEN", 91);
         add(jdbc, 1, "DISCARDED", 91);
         add(jdbc, 1, "REDRIVEN", 89);
         add(jdbc, 1, "WAITING", 91);
 
-        new Housekeeping(List.of(), jdbc, Clock.systemUTC())
+        new HousekeepingJob(List.of(), jdbc, Clock.systemUTC())
                 .tidy(new DeadLetterRepository(jdbc, UUID::randomUUID));
 
         assertThat(jdbc.sql("select status from dead_letter").query(String.class).list())

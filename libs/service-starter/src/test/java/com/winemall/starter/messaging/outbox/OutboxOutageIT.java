@@ -187,7 +187,7 @@ class OutboxOutageIT {
         var table = table(limits);
         var sender = new OutboxSender(table, publisher, limits, rush);
         var meters = new SimpleMeterRegistry();
-        var sweeper = new OutboxSweeper(table, sender, limits, meters);
+        var sweeper = new OutboxSweepJob(table, sender, limits, meters);
         var crashed = new OutboxSender(table, publisher, limits, rush);
         add(new Outbox(table, crashed, rush), 3);
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.Http;
 import com.winemall.starter.Http.Answer;
-import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.LockWaits;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionOperations;
 class IdempotencyIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    @Autowired private Housekeeping housekeeping;
+    @Autowired private HousekeepingJob housekeeping;
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
     private final IdempotencyKeyRepository answers;
@@ -231,7 +231,7 @@ class IdempotencyIT {
 
     @Test
     void all_old_answers_are_deleted() {
-        int many = Housekeeping.BATCH_MAX * 2 + 1;
+        int many = HousekeepingJob.BATCH_MAX * 2 + 1;
         jdbc.sql(
                         """
                         insert into idempotency_key (person, key, fingerprint, status, body,

@@ -1,0 +1,142 @@
+package com.winemall.gateway.crowd;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.winemall.gateway.crowd.EntryQueue.Waiting;
+import com.winemall.gateway.routing.ServiceClient;
+import com.winemall.gateway.routing.TimeoutProfile;
+import com.winemall.gateway.routing.Upstream;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Sends entries to their service, together with the watermark of their queue.
+@Component
+class EntryBatchClient {
+
+    private final UUID gateway = UUID.randomUUID();
+    private final ServiceClient calls;
+    private final JsonMapper json;
+    private final Counter sent;
+    private final Counter refusedInBacklog;
+
+    EntryBatchClient(ServiceClient calls, JsonMapper json, MeterRegistry meters) {
+        this.sent =
+                Counter.builder("winemall.entries.batches")
+                        .description("Batches of entries and claims that the gateway has sent")
+                        .register(meters);
+        this.refusedInBacklog =
+                Counter.builder("winemall.entries.backlog.refused")
+                        .description(
+                                "Entries that were refused in bulk because their release was sold out")
+                        .register(meters);
+        this.calls = calls;
+        this.json = json;
+    }
+
+    /// Blocks until the service has decided the entries, but not until it has committed them.
+    ///
+    /// @param watermark the queue's watermark; null for a side queue batch
+    /// @throws RuntimeException if the service does not respond, or refuses the whole batch
+    Outcomes send(
+            PoolKind kind, List<Waiting> batch, Backlog backlog, @Nullable Instant watermark) {
+        sent.increment();
+        var entries = batch.stream().map(it -> new Arrived(it.entry(), it.arrivedAt())).toList();
+        var lines =
+                calls.postForLines(
+                                kind.upstream(), kind.batches(), body(entries, backlog, watermark))
+                        .blockOptional()
+                        .orElseThrow();
+        var first = read(kind, Objects.requireNonNull(lines.blockFirst()));
+        var refused =
+                first.refusedBacklog() == null ? null : BitSet.valueOf(first.refusedBacklog());
+        refusedInBacklog.increment(refused == null ? 0 : refused.cardinality());
+        return new Outcomes(
+                first.outcomes(),
+                lines.elementAt(1).map(line -> read(kind, line).outcomes()),
+                refused);
+    }
+
+    private Replies read(PoolKind kind, ServiceClient.Response response) {
+        if (response.status() == HttpStatus.CONTENT_TOO_LARGE.value()) {
+            throw new BatchTooLargeException();
+        }
+        if (!response.isOk()) {
+            throw new IllegalStateException(kind.upstream() + " answered " + response.status());
+        }
+        return json.readValue(response.body(), Replies.class);
+    }
+
+    /// Sends only the watermark. It uses a separate circuit breaker, because it succeeds even on an
+    /// instance that cannot decide entries.
+    Mono<Void> report(PoolKind kind, Instant watermark) {
+        return calls.post(
+                        new Upstream(kind.upstream().service(), TimeoutProfile.LIVE),
+                        kind.batches(),
+                        Map.of(),
+                        body(List.of(), Backlog.NONE, watermark))
+                .then();
+    }
+
+    private byte[] body(List<Arrived> entries, Backlog backlog, @Nullable Instant watermark) {
+        return json.writeValueAsBytes(
+                new Batch(
+                        entries,
+                        watermark == null ? null : new Watermark(gateway, watermark),
+                        backlog.items().stream().map(Backlog.Item::encoded).toList()));
+    }
+
+    /// @param atOnce the immediate outcome of each entry
+    /// @param afterCommit the final outcome of each entry that was [EntryOutcome.Pending]
+    /// @param refusedBacklog the indexes of the refused [Backlog] items; null if the service has no
+    ///   use for a backlog, as in a release with a waitlist
+    record Outcomes(
+            List<EntryOutcome> atOnce,
+            Mono<List<EntryOutcome>> afterCommit,
+            @Nullable BitSet refusedBacklog) {}
+
+    /// The service has rejected a batch because of its size, and has decided none of its entries.
+    static final class BatchTooLargeException extends RuntimeException {}
+
+    private record Batch(
+            List<Arrived> entries, @Nullable Watermark watermark, List<List<Object>> backlog) {}
+
+    private record Arrived(@JsonUnwrapped Entry entry, Instant arrivedAt) {}
+
+    private record Watermark(UUID gateway, Instant at) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Replies(List<Reply> replies, byte @Nullable [] refusedBacklog) {
+
+        List<EntryOutcome> outcomes() {
+            return replies.stream().map(Reply::outcome).toList();
+        }
+    }
+
+    /// @param againAfter the retry delay, in milliseconds
+    private record Reply(
+            @Nullable EntryResponse response,
+            @Nullable Long againAfter,
+            EntryOutcome.@Nullable Wait waitsFor) {
+
+        EntryOutcome outcome() {
+            if (response != null) {
+                return new EntryOutcome.Answered(response);
+            }
+            return againAfter == null
+                    ? new EntryOutcome.Pending()
+                    : new EntryOutcome.Again(
+                            Duration.ofMillis(againAfter), Objects.requireNonNull(waitsFor));
+        }
+    }
+}

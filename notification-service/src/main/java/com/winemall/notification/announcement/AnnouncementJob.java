@@ -1,0 +1,199 @@
+package com.winemall.notification.announcement;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.announcement.Announcement.Progress;
+import com.winemall.notification.announcement.Announcement.Status;
+import com.winemall.notification.announcement.Announcement.StopReason;
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailLockRepository;
+import com.winemall.notification.mail.MailQueryRepository;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.UnsentMailRepository;
+import com.winemall.starter.jobs.LeasedJob;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Sends announcements in steps. A step reads the sale and the wines again, writes the next mails,
+/// and counts what has become of the earlier ones.
+///
+/// The mails of a step and the position in the audience are stored in one commit, and a mail is
+/// unique for its cause and customer. So a step that is repeated after a crash, or that two
+/// instances take, writes no second mail.
+@Component
+class AnnouncementJob extends LeasedJob<AnnouncementId> {
+
+    private static final Logger log = LoggerFactory.getLogger(AnnouncementJob.class);
+
+    private static final int MAILS_PER_STEP = 1_000;
+    private static final int STEPS_AT_ONCE = 4;
+    private static final Duration LEASE = Duration.ofSeconds(30);
+
+    /// The time between two steps once all mails are written.
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
+
+    private final JdbcClient jdbc;
+    private final AnnouncementRepository announcements;
+    private final AnnouncedSaleRepository announced;
+    private final AnnouncementContents contents;
+    private final AudienceRepository audience;
+    private final MailRepository mails;
+    private final UnsentMailRepository unsentMails;
+    private final MailQueryRepository queries;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+    private final MailLockRepository locks;
+
+    AnnouncementJob(
+            JdbcClient jdbc,
+            AnnouncementRepository announcements,
+            AnnouncedSaleRepository announced,
+            AnnouncementContents contents,
+            AudienceRepository audience,
+            MailRepository mails,
+            UnsentMailRepository unsentMails,
+            MailQueryRepository queries,
+            TransactionOperations transaction,
+            Clock clock,
+            MailLockRepository locks) {
+        super("announcements", STEPS_AT_ONCE, LEASE, clock);
+        this.jdbc = jdbc;
+        this.announcements = announcements;
+        this.announced = announced;
+        this.contents = contents;
+        this.audience = audience;
+        this.mails = mails;
+        this.unsentMails = unsentMails;
+        this.queries = queries;
+        this.transaction = transaction;
+        this.clock = clock;
+        this.locks = locks;
+    }
+
+    @Override
+    public String dueCondition() {
+        return "(select min(due_at) from announcement) <= :now";
+    }
+
+    @Override
+    protected List<AnnouncementId> lease(Instant now, Instant until, int max) {
+        return jdbc.sql(
+                        """
+                        with due as materialized (
+                            select id from announcement
+                            where due_at <= :now
+                            order by due_at
+                            limit :max
+                            for update skip locked)
+                        update announcement a set due_at = :until
+                        from due
+                        where a.id = due.id
+                        returning a.id
+                        """)
+                .param("now", utc(now))
+                .param("until", utc(until))
+                .param("max", max)
+                .query((row, _) -> new AnnouncementId(row.getObject("id", UUID.class)))
+                .list();
+    }
+
+    @Override
+    protected Object idOf(AnnouncementId id) {
+        return id;
+    }
+
+    @Override
+    protected void call(AnnouncementId id) {
+        announcements.findOneById(id.value()).ifPresent(this::step);
+    }
+
+    private void step(Announcement seen) {
+        var content =
+                seen.status() == Status.STOPPED ? null : contents.of(seen.draft()).orElse(null);
+        // Staff may have changed the announcement while its content was looked up.
+        transaction.executeWithoutResult(_ -> {
+            locks.lock(MailLockRepository.Group.ANNOUNCEMENTS);
+            announcements
+                    .findLockedById(seen.getId())
+                    .filter(it -> it.needsStep(clock.instant()) && it.draft().equals(seen.draft()))
+                    .ifPresent(locked -> advance(locked, content));
+        });
+    }
+
+    /// @param content the email content, or null if there is nothing to announce any more
+    private void advance(Announcement locked, NoticeMail.@Nullable Announcement content) {
+        var before = locked.status();
+        if (content == null || before == Status.STOPPED) {
+            withdraw(locked);
+        } else {
+            send(locked, content);
+        }
+        announcements.saveAndFlush(locked);
+        if (locked.status() != before) {
+            log.atInfo()
+                    .addKeyValue("announcementId", locked.id())
+                    .addKeyValue("from", before)
+                    .addKeyValue("to", locked.status())
+                    .log("announcement status changed");
+        }
+    }
+
+    private void send(Announcement announcement, NoticeMail.Announcement content) {
+        var before = announcement.progress();
+        var cause = announcement.id().cause();
+        if (content.sale() != null) {
+            announced.follow(content.sale().id(), content);
+        }
+        if (before.content() != null && !before.content().equals(content)) {
+            // The release was moved, or a price was changed.
+            unsentMails.rewrite(cause, content);
+        }
+        var customers =
+                before.allWritten()
+                        ? List.<CustomerId>of()
+                        : audience.next(
+                                announcement.draft().groupId(),
+                                before.writtenUntil(),
+                                MAILS_PER_STEP);
+        mails.write(
+                customers.stream()
+                        .map(it ->
+                                new Mail(
+                                        mails.newId(),
+                                        cause,
+                                        null,
+                                        new Addressee.Customer(it),
+                                        content))
+                        .toList());
+        boolean allWritten = customers.size() < MAILS_PER_STEP;
+        var last = customers.isEmpty() ? before.writtenUntil() : customers.getLast().value();
+        announcement.advance(
+                new Progress(content, last, allWritten, queries.delivery(cause)),
+                clock.instant().plus(allWritten ? WATCH_INTERVAL : Duration.ZERO));
+    }
+
+    /// A mail that is with the provider cannot be withdrawn. If the provider postpones it, the next
+    /// step withdraws it.
+    private void withdraw(Announcement announcement) {
+        var now = clock.instant();
+        var cause = announcement.id().cause();
+        unsentMails.withdrawAll(cause);
+        if (announcement.status() != Status.STOPPED) {
+            announcement.stop(StopReason.NOTHING_TO_ANNOUNCE, now);
+        }
+        announcement.advance(
+                announcement.progress().with(queries.delivery(cause)), now.plus(WATCH_INTERVAL));
+    }
+}

@@ -1,0 +1,97 @@
+package com.winemall.notification.customer;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.AccountMail;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Reminds customers of their consent to advertising every two years, as article 62-3 of the decree
+/// to Korea's Network Act demands. The consent stands unless the customer withdraws it.
+@Component
+public class ConsentRenewalJob {
+
+    private static final int YEARS = 2;
+
+    /// Thousands of imported consents may have the same date. They are spread out, so that they
+    /// delay no mail about an order.
+    private static final int MAILS_PER_RUN = 10;
+
+    /// The mail is due before the anniversary, with time left to work through such a backlog.
+    private static final int DAYS_EARLY = 3;
+
+    private final JdbcClient jdbc;
+    private final MailRepository mails;
+    private final Clock clock;
+
+    ConsentRenewalJob(JdbcClient jdbc, MailRepository mails, Clock clock) {
+        this.jdbc = jdbc;
+        this.mails = mails;
+        this.clock = clock;
+    }
+
+    /// Returns the first renewal after `now`. Earlier ones are not made up for, because importing
+    /// an old consent must send nothing.
+    static Instant next(Instant consentAt, Instant now) {
+        var given = consentAt.atOffset(ZoneOffset.UTC);
+        for (int years = YEARS; ; years += YEARS) {
+            var renewal = given.plusYears(years).minusDays(DAYS_EARLY).toInstant();
+            if (renewal.isAfter(now)) {
+                return renewal;
+            }
+        }
+    }
+
+    @Scheduled(fixedDelayString = "10s", initialDelayString = "1m")
+    @Transactional
+    public void writeDueMails() {
+        var now = clock.instant();
+        var due =
+                jdbc.sql(
+                                """
+                                select id, advertising_consent_at, consent_renewal_at from customer
+                                where consent_renewal_at <= :now
+                                order by consent_renewal_at limit :max for update skip locked
+                                """)
+                        .param("now", utc(now))
+                        .param("max", MAILS_PER_RUN)
+                        .query(RecordMapper.of(Due.class))
+                        .list();
+        if (due.isEmpty()) {
+            return;
+        }
+        mails.write(due.stream().map(this::mail).toList());
+        jdbc.sql(
+                        """
+                        update customer set consent_renewal_at = renewed.next
+                        from unnest(:ids::uuid[], :nexts::timestamptz[]) as renewed (id, next)
+                        where customer.id = renewed.id
+                        """)
+                .param("ids", texts(due, Due::id))
+                .param("nexts", texts(due, it -> next(it.advertisingConsentAt(), now)))
+                .update();
+    }
+
+    private Mail mail(Due due) {
+        return new Mail(
+                mails.newId(),
+                due.id() + "/consent/" + due.consentRenewalAt(),
+                null,
+                new Addressee.Customer(new CustomerId(due.id())),
+                new AccountMail.ConsentRenewal(due.advertisingConsentAt()));
+    }
+
+    record Due(UUID id, Instant advertisingConsentAt, Instant consentRenewalAt) {}
+}

@@ -1,0 +1,125 @@
+package com.winemall.notification.deadletters;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.notification.content.StaffMail.DeadLetters;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.messaging.deadletter.WaitingLettersApi;
+import jakarta.validation.constraints.NotBlank;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.validation.annotation.Validated;
+import org.springframework.web.client.RestClientException;
+
+/// Asks all services for their dead letters, and writes a mail to operations within a minute of the
+/// first one, and then every hour. The time of the next mail is in a row that all instances share.
+@Component
+class DeadLetterDigestJob {
+
+    private static final Logger log = LoggerFactory.getLogger(DeadLetterDigestJob.class);
+
+    private final ServiceClients clients;
+    private final MailRepository mails;
+    private final DigestSettings settings;
+    private final TransactionOperations transaction;
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    DeadLetterDigestJob(
+            ServiceClients clients,
+            MailRepository mails,
+            DigestSettings settings,
+            TransactionOperations transaction,
+            JdbcClient jdbc,
+            Clock clock) {
+        this.clients = clients;
+        this.mails = mails;
+        this.settings = settings;
+        this.transaction = transaction;
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
+    void sendIfDue() {
+        boolean due =
+                jdbc.sql("select due_at <= :now from dead_letter_digest")
+                        .param("now", utc(clock.instant()))
+                        .query(Boolean.class)
+                        .single();
+        if (!due) {
+            return;
+        }
+        var found = count();
+        if (found.total() > 0) {
+            transaction.executeWithoutResult(_ -> write(found));
+        }
+    }
+
+    private DeadLetters count() {
+        List<DeadLetters.Waiting> waiting = new ArrayList<>();
+        List<String> unasked = new ArrayList<>();
+        for (var service : ShopService.values()) {
+            try {
+                waiting.addAll(ask(service));
+            } catch (RestClientException e) {
+                log.atWarn()
+                        .addKeyValue("target", service.id())
+                        .addKeyValue("reason", e.toString())
+                        .log("dead letters could not be counted");
+                unasked.add(service.id());
+            }
+        }
+        int total = waiting.stream().mapToInt(DeadLetters.Waiting::letters).sum();
+        return new DeadLetters(total, waiting, unasked);
+    }
+
+    private List<DeadLetters.Waiting> ask(ShopService service) {
+        var answer = clients.withServiceKey(WaitingLettersApi.class, service).waiting();
+        return answer.waiting().stream()
+                .map(it ->
+                        new DeadLetters.Waiting(
+                                service.id(),
+                                it.topic(),
+                                it.consumer(),
+                                Math.toIntExact(it.waiting()),
+                                it.oldestAt()))
+                .toList();
+    }
+
+    /// Does nothing if another instance has written the mail.
+    private void write(DeadLetters found) {
+        int claimed =
+                jdbc.sql(
+                                """
+                                update dead_letter_digest
+                                set due_at = :now + interval '1 hour'
+                                where due_at <= :now
+                                """)
+                        .param("now", utc(clock.instant()))
+                        .update();
+        if (claimed == 1) {
+            var id = mails.newId();
+            var to = new Addressee.Staff(settings.operationsAddress());
+            mails.write(List.of(new Mail(id, "dead-letters/" + id, null, to, found)));
+        }
+    }
+
+    /// @param operationsAddress the digest's recipient
+    @Validated
+    @ConfigurationProperties("winemall.dead-letter-digest")
+    record DigestSettings(@NotBlank String operationsAddress) {}
+}

@@ -1,0 +1,82 @@
+package com.winemall.notification.invoice;
+
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.provider.Attachment;
+import com.winemall.notification.sending.ClaimedMail;
+import com.winemall.notification.sending.AttachmentClient;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.InvoiceLookupApi;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClientException;
+import org.springframework.web.client.RestClientResponseException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Fetches the PDF of an invoice or a credit note from order-service.
+@Component
+class InvoiceFileClient implements AttachmentClient {
+
+    /// Without this limit, an order-service that hangs could occupy all of the sender's threads,
+    /// and other mails would wait.
+    static final int CALLS_MAX = 8;
+
+    private static final long WAIT_MILLIS_MAX = 500;
+
+    private final ServiceClients clients;
+    private final Semaphore calls = new Semaphore(CALLS_MAX);
+
+    InvoiceFileClient(ServiceClients clients) {
+        this.clients = clients;
+    }
+
+    @Override
+    public List<Attachment> of(ClaimedMail mail) throws UnavailableException {
+        if (mail.kind() != MailKind.INVOICE_ISSUED) {
+            return List.of();
+        }
+        var invoice = JsonMapper.shared().readValue(mail.content(), OrderMail.InvoiceIssued.class);
+        if (invoice.attachedInvoice() == null) {
+            return List.of();
+        }
+        var name = invoice.number().replaceAll("[^A-Za-z0-9_-]+", "-") + ".pdf";
+        var pdf = fetch(invoice.attachedInvoice());
+        return List.of(new Attachment(name, MediaType.APPLICATION_PDF_VALUE, pdf, null));
+    }
+
+    /// Even a 404 is not final, because an instance of version 1.0.0 may have answered.
+    private byte[] fetch(UUID id) throws UnavailableException {
+        awaitPermit();
+        try {
+            return clients.withServiceKey(InvoiceLookupApi.class, ShopService.ORDERS).pdf(id);
+        } catch (RestClientResponseException e) {
+            throw unavailable("order-service answered " + e.getStatusCode().value());
+        } catch (RestClientException e) {
+            throw unavailable(
+                    "order-service did not answer (%s)"
+                            .formatted(e.getMostSpecificCause().getClass().getSimpleName()));
+        } finally {
+            calls.release();
+        }
+    }
+
+    private void awaitPermit() throws UnavailableException {
+        try {
+            if (!calls.tryAcquire(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+                throw unavailable("order-service is slow");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw unavailable("the service was stopped");
+        }
+    }
+
+    private static UnavailableException unavailable(String cause) {
+        return new UnavailableException("the PDF could not be fetched: " + cause);
+    }
+}

@@ -1,0 +1,82 @@
+package com.winemall.notification.lookup;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.clients.api.SaleLookupApi;
+import com.winemall.starter.clients.api.StockLookupApi;
+import com.winemall.starter.clients.api.WineLookup;
+import com.winemall.starter.clients.api.WineLookupApi;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestClientException;
+
+/// Asks order-service about sales, and product-service about wines. No Kafka listener and no mail
+/// about an order depends on these calls. Do not make them in a transaction.
+///
+/// Each method throws the [ProblemException] `SERVICE_UNAVAILABLE` if it gets no usable answer.
+@Component
+public class LookupClient {
+
+    private static final Logger log = LoggerFactory.getLogger(LookupClient.class);
+
+    private final ServiceClients clients;
+
+    LookupClient(ServiceClients clients) {
+        this.clients = clients;
+    }
+
+    /// Returns the releases that are planned or open.
+    public List<SaleLookup> currentReleases() {
+        return find("releases", () -> sales().currentReleases()).orElseThrow();
+    }
+
+    /// Returns empty if there is no such sale, or it was deleted.
+    public Optional<SaleLookup> sale(SaleId id) {
+        return find(id, () -> sales().one(id.value()));
+    }
+
+    /// Returns empty if there is no such wine.
+    public Optional<WineLookup> wine(ProductId id) {
+        var wines = clients.withServiceKey(WineLookupApi.class, ShopService.PRODUCTS);
+        return find(id, () -> wines.one(id.value()));
+    }
+
+    public List<SaleLookupApi.SaleProgress> recentSales() {
+        return find("sales", () -> sales().recent()).orElseThrow();
+    }
+
+    public List<StockLookupApi.WineStock> stock() {
+        var stock = clients.withServiceKey(StockLookupApi.class, ShopService.PRODUCTS);
+        return find("stock", stock::levels).orElseThrow();
+    }
+
+    private SaleLookupApi sales() {
+        return clients.withServiceKey(SaleLookupApi.class, ShopService.ORDERS);
+    }
+
+    private static <T> Optional<T> find(Object wanted, Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (HttpClientErrorException.NotFound _) {
+            return Optional.empty();
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("wanted", wanted)
+                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .log("sale or wine not looked up");
+            throw new ProblemException(
+                    CommonProblem.SERVICE_UNAVAILABLE,
+                    "The sale or the wine could not be read; try again in a moment");
+        }
+    }
+}

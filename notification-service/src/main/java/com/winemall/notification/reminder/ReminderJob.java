@@ -1,0 +1,177 @@
+package com.winemall.notification.reminder;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.NoticeMail.ShownWine;
+import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.lookup.LookupClient;
+import com.winemall.notification.lookup.SaleContents;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailLockRepository;
+import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.UnsentMailRepository;
+import com.winemall.notification.reminder.ReminderPlan.Wanted;
+import com.winemall.notification.reminder.ReminderPlan.Written;
+import com.winemall.notification.reminder.ReminderRepository.Watched;
+import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.clients.api.WineLookup;
+import com.winemall.starter.web.ProblemException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Compares the reminders with the releases that order-service has now. A reminder is written only
+/// shortly before it is sent, so it follows a release that was moved without any message about the
+/// move. All instances run this timer, and repeating a run writes no second mail.
+@Component
+public class ReminderJob {
+
+    private static final Logger log = LoggerFactory.getLogger(ReminderJob.class);
+
+    private final ReminderRepository reminders;
+    private final LookupClient lookups;
+    private final MailRepository mails;
+    private final UnsentMailRepository unsentMails;
+    private final MailSettings settings;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+    private final MailLockRepository locks;
+
+    ReminderJob(
+            ReminderRepository reminders,
+            LookupClient lookups,
+            MailRepository mails,
+            UnsentMailRepository unsentMails,
+            MailSettings settings,
+            TransactionOperations transaction,
+            Clock clock,
+            MailLockRepository locks) {
+        this.reminders = reminders;
+        this.lookups = lookups;
+        this.mails = mails;
+        this.unsentMails = unsentMails;
+        this.settings = settings;
+        this.transaction = transaction;
+        this.clock = clock;
+        this.locks = locks;
+    }
+
+    @Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.SECONDS)
+    public void run() {
+        if (!reminders.isAnyWanted()) {
+            return;
+        }
+        try {
+            var current = lookups.currentReleases().stream().filter(it -> !it.over()).toList();
+            current.forEach(this::remind);
+            var ids = current.stream().map(SaleLookup::id).collect(Collectors.toSet());
+            reminders.watched().stream().filter(it -> !ids.contains(it.id())).forEach(this::end);
+        } catch (ProblemException _) {
+            // Lookups has logged the cause.
+            log.warn("reminders of releases not checked; retrying at the next run");
+        }
+    }
+
+    private void remind(SaleLookup release) {
+        long interested = reminders.countInterested(release.id(), release.wines());
+        var plan = new ReminderPlan(release, settings.timeToSend(interested), clock.instant());
+        List<ShownWine> wines = interested > 0 ? SaleContents.shown(release, lookups) : List.of();
+        transaction.executeWithoutResult(_ -> {
+            locks.lock(MailLockRepository.Group.RELEASES);
+            reminders.watch(release);
+            var written = reminders.written(release.id());
+            var wanted = plan.wanted(reminders.interested(release.id(), release.wines()), written);
+            unsentMails.deleteWaiting(ReminderPlan.toDelete(wanted, written));
+            if (!wines.isEmpty()) {
+                write(plan, wines, ReminderPlan.toWrite(wanted, written));
+            }
+        });
+    }
+
+    private void write(ReminderPlan plan, List<ShownWine> wines, List<Wanted> due) {
+        var written =
+                mails.write(due.stream().map(it -> plan.mail(mails.newId(), it, wines)).toList());
+        if (!written.isEmpty()) {
+            log.atInfo()
+                    .addKeyValue("saleId", plan.release().id())
+                    .addKeyValue("customers", written.size())
+                    .log("reminders of a release written");
+        }
+    }
+
+    /// Ends the reminders of a release that is over or was deleted. If it never opened to all
+    /// customers, those who are waiting for it are told.
+    private void end(Watched watched) {
+        var release = lookups.sale(watched.id());
+        if (release.isPresent() && !release.get().over()) {
+            // It was planned after the list of current releases was read.
+            return;
+        }
+        var lastOpening = release.map(SaleLookup::lastOpening).orElse(watched.lastOpening());
+        var cancellation =
+                clock.instant().isBefore(lastOpening)
+                        ? new OfferMail.SaleCancelled(
+                                watched.name(),
+                                release.map(SaleLookup::calledOff).orElse(null),
+                                watched.wines().size() > 1
+                                        ? null
+                                        : lookups.wine(watched.wines().getFirst())
+                                                .map(WineLookup::title)
+                                                .orElse(null),
+                                false)
+                        : null;
+        var plan = release.map(it -> new ReminderPlan(it, Duration.ZERO, clock.instant()));
+        transaction.executeWithoutResult(_ -> {
+            locks.lock(MailLockRepository.Group.RELEASES);
+            var written = reminders.written(watched.id());
+            unsentMails.deleteWaiting(
+                    written.stream().filter(Written::waiting).map(Written::id).toList());
+            if (cancellation != null) {
+                tell(watched, plan, cancellation, reached(written));
+            }
+            reminders.forget(watched.id());
+        });
+    }
+
+    /// A customer with a restock notice knows of the release only if its reminder was sent. The
+    /// cause is that of order-service's message, so a customer who has also taken part in the
+    /// release gets one mail.
+    ///
+    /// @param plan the reminder plan; empty if the release was deleted
+    private void tell(
+            Watched release,
+            Optional<ReminderPlan> plan,
+            MailContent cancellation,
+            Set<CustomerId> reached) {
+        mails.write(
+                reminders.interested(release.id(), release.wines()).stream()
+                        .filter(it -> it.requested() || reached.contains(it.id()))
+                        .filter(it -> plan.isEmpty() || plan.get().isCancelledFor(it))
+                        .map(it ->
+                                new Mail(
+                                        mails.newId(),
+                                        release.id() + "/queue/0",
+                                        null,
+                                        new Addressee.Customer(it.id()),
+                                        cancellation))
+                        .toList());
+    }
+
+    private static Set<CustomerId> reached(List<Written> written) {
+        return written.stream()
+                .filter(Written::sent)
+                .map(Written::customer)
+                .collect(Collectors.toSet());
+    }
+}

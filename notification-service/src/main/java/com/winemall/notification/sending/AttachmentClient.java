@@ -1,0 +1,20 @@
+package com.winemall.notification.sending;
+
+import com.winemall.notification.provider.Attachment;
+import java.util.List;
+
+/// Fetches the files that another service keeps for a mail. They are fetched for each attempt, so
+/// this service stores no copy of them.
+public interface AttachmentClient {
+
+    /// Returns none for most mails, and then makes no call.
+    List<Attachment> of(ClaimedMail mail) throws UnavailableException;
+
+    /// A file cannot be fetched now, so its mail has to wait. Staff read the message.
+    final class UnavailableException extends Exception {
+
+        public UnavailableException(String reason) {
+            super(reason);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package com.winemall.notification.staff;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.StaffMail;
+import com.winemall.notification.content.StaffMail.SecurityNotice;
+import com.winemall.notification.content.StaffMail.WebhookFailing;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.AdministratorLookupApi;
+import com.winemall.starter.jobs.PollingJob;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.client.RestClientException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Tells all administrators of a change or a fault. Only user-service knows who they are, and a
+/// transaction must not call it, so a notice waits in a row until a timer has asked.
+@Component
+public class AdministratorNoticeJob implements PollingJob {
+
+    private static final Logger log = LoggerFactory.getLogger(AdministratorNoticeJob.class);
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final ServiceClients clients;
+    private final MailRepository mails;
+    private final TransactionOperations transaction;
+    private final JdbcClient jdbc;
+
+    public AdministratorNoticeJob(
+            ServiceClients clients,
+            MailRepository mails,
+            TransactionOperations transaction,
+            JdbcClient jdbc) {
+        this.clients = clients;
+        this.mails = mails;
+        this.transaction = transaction;
+        this.jdbc = jdbc;
+    }
+
+    /// Stores a notice in the transaction that makes the change known.
+    ///
+    /// @param about an id that makes the notice unique, together with its change and its time
+    /// @param formerAdministrator a former administrator to notify as well
+    public void add(Object about, SecurityNotice notice, @Nullable CustomerId formerAdministrator) {
+        store(about + "/" + notice.change() + "/" + notice.at(), notice, formerAdministrator);
+    }
+
+    /// Stores a notice in the transaction that has noticed the failure.
+    public void add(WebhookFailing notice) {
+        store(
+                notice.webhookId()
+                        + "/"
+                        + (notice.turnedOff() ? "off/" : "failing/")
+                        + notice.since(),
+                notice,
+                null);
+    }
+
+    private void store(String cause, StaffMail notice, @Nullable CustomerId formerAdministrator) {
+        jdbc.sql(
+                        """
+                        insert into administrator_notice (cause, kind, facts, former_administrator)
+                        values (:cause, :kind, :facts::json, :former::uuid)
+                        on conflict do nothing
+                        """)
+                .param("cause", cause)
+                .param("kind", notice.kind().name())
+                .param("facts", JSON.writeValueAsString(notice))
+                .param("former", formerAdministrator == null ? null : formerAdministrator.value())
+                .update();
+    }
+
+    @Override
+    public String jobName() {
+        return "administrator-notices";
+    }
+
+    @Override
+    public Duration interval() {
+        return Duration.ofSeconds(2);
+    }
+
+    @Override
+    public boolean isTransactional() {
+        return false;
+    }
+
+    @Override
+    public String dueCondition() {
+        return "exists (select from administrator_notice)";
+    }
+
+    @Override
+    public int handleDue(int max) {
+        writeMails();
+        return 0;
+    }
+
+    /// Several instances may do this at once, because a cause has only one mail for each addressee.
+    void writeMails() {
+        var waiting =
+                jdbc.sql(
+                                "select cause, kind, facts, former_administrator from administrator_notice")
+                        .query(Waiting.class)
+                        .list();
+        if (waiting.isEmpty()) {
+            return;
+        }
+        try {
+            var administrators =
+                    clients.withServiceKey(AdministratorLookupApi.class, ShopService.USERS)
+                            .administrators();
+            waiting.forEach(it -> transaction.executeWithoutResult(_ -> write(it, administrators)));
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("notices", waiting.size())
+                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .log("administrators not looked up; notices will be retried");
+        }
+    }
+
+    private void write(Waiting waiting, List<CustomerId> administrators) {
+        var notice = JSON.readValue(waiting.facts(), waiting.kind().contentType());
+        var former = Optional.ofNullable(waiting.formerAdministrator()).map(CustomerId::new);
+        mails.write(
+                Stream.concat(administrators.stream(), former.stream())
+                        .distinct()
+                        .map(Addressee.Customer::new)
+                        .map(to -> new Mail(mails.newId(), waiting.cause(), null, to, notice))
+                        .toList());
+        jdbc.sql("delete from administrator_notice where cause = ?")
+                .param(waiting.cause())
+                .update();
+    }
+
+    private record Waiting(
+            String cause, MailKind kind, String facts, @Nullable UUID formerAdministrator) {}
+}

@@ -1,0 +1,50 @@
+package com.winemall.order.orders;
+
+import com.winemall.starter.jobs.PollingJob;
+import java.time.Duration;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/// While the shop is closed, this timer moves the deadlines to pay and to collect, so that
+/// customers learn them at once. An order that it has missed is moved when it becomes due.
+@Component
+class OrderHolidayJob implements PollingJob {
+
+    private final ShopCalendar calendar;
+    private final OrderRepository orders;
+    private final OrderBatches batches;
+
+    OrderHolidayJob(ShopCalendar calendar, OrderRepository orders, OrderBatches batches) {
+        this.calendar = calendar;
+        this.orders = orders;
+        this.batches = batches;
+    }
+
+    @Override
+    public String jobName() {
+        return "order-holidays";
+    }
+
+    @Override
+    public Duration interval() {
+        return Duration.ofSeconds(1);
+    }
+
+    @Override
+    public String dueCondition() {
+        return Boolean.toString(calendar.closedUntil().isPresent());
+    }
+
+    @Override
+    public int handleDue(int max) {
+        var running =
+                calendar.closedUntil()
+                        .map(until -> orders.withDeadlineCountingBefore(until, max))
+                        .orElse(Set.of());
+        if (!running.isEmpty()) {
+            batches.changeAll(
+                    running, batch -> batch.all().forEach(it -> it.deadlines().skipClosedDays()));
+        }
+        return running.size();
+    }
+}

@@ -1,0 +1,38 @@
+package com.winemall.order.orders.adjustment;
+
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.starter.jobs.PollingJob;
+import java.time.Clock;
+import org.springframework.stereotype.Component;
+
+/// Repeats the event of each adjustment until its stock is settled.
+@Component
+class AdjustmentRetryJob implements PollingJob {
+
+    private final AdjustmentRepository adjustments;
+    private final OrderBatches batches;
+    private final Clock clock;
+
+    AdjustmentRetryJob(AdjustmentRepository adjustments, OrderBatches batches, Clock clock) {
+        this.adjustments = adjustments;
+        this.batches = batches;
+        this.clock = clock;
+    }
+
+    @Override
+    public String jobName() {
+        return "order-reductions";
+    }
+
+    @Override
+    public String dueCondition() {
+        return "(select min(due_at) from order_reduction) <= :now";
+    }
+
+    @Override
+    public int handleDue(int max) {
+        var due = adjustments.dueOrders(clock.instant(), max);
+        batches.changeAll(due, batch -> batch.all().forEach(it -> it.adjustments().handleDue()));
+        return due.size();
+    }
+}

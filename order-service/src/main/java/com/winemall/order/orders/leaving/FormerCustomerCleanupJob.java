@@ -1,0 +1,179 @@
+package com.winemall.order.orders.leaving;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.user.Contact;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.firstcome.admission.AccountDeletionJob;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.RaisedLimitRepository;
+import com.winemall.order.orders.core.rules.LockedOrder;
+import com.winemall.settings.RetentionPeriods;
+import com.winemall.starter.database.PersonalDataEraser;
+import java.time.Clock;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/// Cancels the orders of former customers that are unpaid or cannot be sent, and removes these
+/// customers from the waitlists of releases. Paid orders with an address are still sent.
+///
+/// It also deletes the addresses and notes in their orders, adjustments and refunds. For paid
+/// orders, this happens when the retention period for contracts is over, and for other orders at
+/// once.
+@Component
+class FormerCustomerCleanupJob {
+
+    private static final Logger log = LoggerFactory.getLogger(FormerCustomerCleanupJob.class);
+
+    private static final String OPEN_ORDERS =
+            """
+            select id
+            from former_customer
+            join customer_order using (customer_id)
+            where status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PREPARING', 'READY')
+            """;
+
+    private static final String WITH_PERSONAL_DATA =
+            """
+            select customer_order.id
+            from former_customer
+            join customer_order using (customer_id)
+            left join payment on payment.order_id = customer_order.id
+            where (fulfilment ->> 'type' = 'DELIVERY'
+                   or cancel_note is not null or cancel_message is not null
+                   or exists (select from order_reduction
+                              where order_id = customer_order.id
+                                and (order_reduction.reason is not null or message is not null))
+                   or exists (select from refund
+                              where order_id = customer_order.id and settlement <> ''))
+              and (customer_order.updated_at < :before
+                   or customer_order.status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED')
+                      and payment.captured_at is null)
+            limit :max
+            """;
+    private static final int ERASED_AT_ONCE = 500;
+
+    private final JdbcClient jdbc;
+    private final OrderBatches batches;
+    private final AccountDeletionJob deletions;
+    private final FormerContactRepository contacts;
+    private final RaisedLimitRepository limits;
+    private final PersonalDataEraser eraser;
+    private final RetentionPeriods retention;
+    private final Clock clock;
+
+    FormerCustomerCleanupJob(
+            JdbcClient jdbc,
+            OrderBatches batches,
+            AccountDeletionJob deletions,
+            FormerContactRepository contacts,
+            RaisedLimitRepository limits,
+            PersonalDataEraser eraser,
+            RetentionPeriods retention,
+            Clock clock) {
+        this.jdbc = jdbc;
+        this.batches = batches;
+        this.deletions = deletions;
+        this.contacts = contacts;
+        this.limits = limits;
+        this.eraser = eraser;
+        this.retention = retention;
+        this.clock = clock;
+    }
+
+    void handle(List<CustomerLeft> left) {
+        add(left);
+        var customers = left.stream().map(customer -> customer.customerId().value()).toList();
+        cancel(
+                jdbc.sql(OPEN_ORDERS + "and customer_id = any(:customers::uuid[])")
+                        .param("customers", texts(customers, id -> id)));
+        deletions.add(customers);
+        contacts.deleteSettled();
+        limits.remove(left.stream().map(CustomerLeft::customerId).toList());
+        eraser.erase(left.stream().map(CustomerLeft::customerId).toList());
+    }
+
+    private void add(List<CustomerLeft> left) {
+        jdbc.sql(
+                        """
+                        insert into former_customer (customer_id, left_at, email, name, locale)
+                        select id, at, email, name, locale
+                        from unnest(:ids::uuid[], :ats::timestamptz[], :emails::text[], :names::text[], :locales::text[])
+                             as former (id, at, email, name, locale)
+                        order by id
+                        on conflict (customer_id) do nothing
+                        """)
+                .param("ids", texts(left, CustomerLeft::customerId))
+                .param("ats", texts(left, CustomerLeft::at))
+                .param("emails", ofContacts(left, Contact::email))
+                .param("names", ofContacts(left, Contact::name))
+                .param("locales", ofContacts(left, Contact::locale))
+                .update();
+    }
+
+    private static @Nullable String[] ofContacts(
+            List<CustomerLeft> left, Function<Contact, String> field) {
+        return texts(left, it -> it.contact() == null ? null : field.apply(it.contact()));
+    }
+
+    /// Cancels the orders that could not be cancelled when their customers left, because a payment
+    /// was under way.
+    @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
+    void cancelOrders() {
+        cancel(jdbc.sql(OPEN_ORDERS));
+    }
+
+    private void cancel(JdbcClient.StatementSpec orders) {
+        batches.changeAll(ids(orders), batch -> batch.all().forEach(LockedOrder::customerLeft));
+    }
+
+    private static Set<OrderId> ids(JdbcClient.StatementSpec orders) {
+        return orders.query((row, _) -> new OrderId(row.getObject("id", UUID.class))).set();
+    }
+
+    @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
+    void deletePersonalData() {
+        contacts.deleteSettled();
+        // A request that was under way during the deletion has stored its answer after it.
+        eraser.erase(
+                jdbc.sql(
+                                """
+                                select customer_id from former_customer
+                                where left_at > :now - interval '30 minutes'
+                                """)
+                        .param("now", utc(clock.instant()))
+                        .query((row, _) -> new CustomerId(row.getObject(1, UUID.class)))
+                        .list());
+        var before = utc(clock.instant().minus(retention.contracts()));
+        Set<OrderId> due;
+        do {
+            due =
+                    ids(
+                            jdbc.sql(WITH_PERSONAL_DATA)
+                                    .param("before", before)
+                                    .param("max", ERASED_AT_ONCE));
+            batches.changeAll(due, batch -> batch.all().forEach(LockedOrder::erasePersonalData));
+            logErased(due.size());
+        } while (due.size() == ERASED_AT_ONCE);
+    }
+
+    private static void logErased(int changed) {
+        if (changed > 0) {
+            log.atInfo()
+                    .addKeyValue("orders", changed)
+                    .log("personal data of former customers deleted");
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package com.winemall.order.sales;
+
+import com.winemall.order.orders.ShopCalendar;
+import com.winemall.starter.jobs.PollingJob;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/// While the shop is closed, this timer moves the ends of open allocations, so that their customers
+/// learn the new end at once.
+@Component
+class AllocationHolidayJob implements PollingJob {
+
+    private final ShopCalendar calendar;
+    private final SaleRepository sales;
+    private final SaleChanges changes;
+
+    AllocationHolidayJob(ShopCalendar calendar, SaleRepository sales, SaleChanges changes) {
+        this.calendar = calendar;
+        this.sales = sales;
+        this.changes = changes;
+    }
+
+    @Override
+    public String jobName() {
+        return "allocation-holidays";
+    }
+
+    /// Each transaction locks one sale, as those of [SaleChanges] do.
+    @Override
+    public int batchMax() {
+        return 1;
+    }
+
+    @Override
+    public Duration interval() {
+        return Duration.ofSeconds(1);
+    }
+
+    @Override
+    public String dueCondition() {
+        return Boolean.toString(calendar.closedUntil().isPresent());
+    }
+
+    @Override
+    public int handleDue(int max) {
+        var open =
+                calendar.closedUntil()
+                        .map(until -> sales.withOffersCountingBefore(until, max))
+                        .orElse(List.of());
+        for (var id : open) {
+            changes.change(
+                    id,
+                    sale -> {
+                        sale.skipClosedDays();
+                        return sale.current();
+                    });
+        }
+        return open.size();
+    }
+}

@@ -1,0 +1,145 @@
+package com.winemall.order.shop;
+
+import com.winemall.starter.database.pubsub.ChannelListener;
+import com.winemall.starter.database.pubsub.PostgresNotifications;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Keeps the planned holiday and the past ones in memory, so that checking them costs an order no
+/// query. Each instance reads them again when it is notified of a change, or may have missed a
+/// notification.
+@Component
+public class HolidayCache implements ChannelListener {
+
+    private static final String CHANNEL = "holiday_changed";
+
+    /// No deadline runs for longer than this.
+    private static final Duration REMEMBERED = Duration.ofDays(366);
+
+    private final HolidayPlanRepository plans;
+    private final PastHolidayRepository past;
+    private final PostgresNotifications notifications;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+
+    private volatile @Nullable Holiday known;
+    private volatile List<HolidayPeriod> earlier = List.of();
+    private volatile boolean isRead;
+
+    HolidayCache(
+            HolidayPlanRepository plans,
+            PastHolidayRepository past,
+            PostgresNotifications notifications,
+            TransactionOperations transaction,
+            Clock clock) {
+        this.plans = plans;
+        this.past = past;
+        this.notifications = notifications;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /// Returns empty while the shop is open.
+    public Optional<Holiday> inForce() {
+        return notOver().filter(it -> it.includes(clock.instant()));
+    }
+
+    /// Returns whether the present or the planned holiday includes this time.
+    public boolean includes(Instant time) {
+        return notOver().filter(it -> it.includes(time)).isPresent();
+    }
+
+    /// Refuses a request that would lead to a new order during a holiday.
+    ///
+    /// @throws ProblemException `SHOP_CLOSED`
+    public void requireOpen() {
+        var holiday = inForce();
+        if (holiday.isPresent()) {
+            throw holiday.get().refusal();
+        }
+    }
+
+    /// Returns the holidays of the last year that have begun, the earliest first. One that was
+    /// ended early is listed as long as it lasted.
+    public List<HolidayPeriod> begun() {
+        if (!isRead) {
+            resync();
+        }
+        var last = known;
+        return last == null || last.from().isAfter(clock.instant())
+                ? earlier
+                : Stream.concat(
+                                earlier.stream(),
+                                Stream.of(new HolidayPeriod(last.from(), last.until())))
+                        .toList();
+    }
+
+    /// Returns the present holiday, or one that has not begun yet.
+    Optional<Holiday> notOver() {
+        if (!isRead) {
+            resync();
+        }
+        return Optional.ofNullable(known).filter(it -> it.until().isAfter(clock.instant()));
+    }
+
+    void set(Holiday holiday) {
+        change(plan -> plan.set(holiday));
+    }
+
+    void remove() {
+        change(HolidayPlan::clear);
+    }
+
+    private void change(Consumer<HolidayPlan> change) {
+        transaction.executeWithoutResult(_ -> {
+            var plan = plans.findLockedById(HolidayPlan.THE_ONE);
+            keep(plan.holiday());
+            change.accept(plan);
+            notifications.sendWithCommit(CHANNEL, List.of("changed"));
+        });
+        resync();
+    }
+
+    /// Keeps as much of a holiday that is replaced or removed as has passed.
+    private void keep(@Nullable Holiday replaced) {
+        var now = clock.instant();
+        if (replaced != null && replaced.from().isBefore(now)) {
+            past.save(
+                    new PastHoliday(
+                            replaced.from(), replaced.includes(now) ? now : replaced.until()));
+        }
+    }
+
+    @Override
+    public String channel() {
+        return CHANNEL;
+    }
+
+    @Override
+    public void received(String notice) {
+        resync();
+    }
+
+    /// This method is synchronized, so that a row that was read earlier never replaces one that was
+    /// read later.
+    @Override
+    public synchronized void resync() {
+        // The plan is read first and set last, so that a holiday that has just been replaced is
+        // never missing.
+        var planned = plans.findOneById(HolidayPlan.THE_ONE).holiday();
+        earlier =
+                past.findByOpenAtAfterOrderByClosedAt(clock.instant().minus(REMEMBERED)).stream()
+                        .map(PastHoliday::period)
+                        .toList();
+        known = planned;
+        isRead = true;
+    }
+}

@@ -1,0 +1,51 @@
+package com.winemall.order.shop;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.BottleSizeLookupApi;
+import com.winemall.starter.clients.api.BottleSizeLookupApi.BottleSize;
+import com.winemall.starter.clients.api.BottleSizeLookupApi.BottleSizeLookup;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClientException;
+
+/// Only a report uses it, so no order depends on this call.
+@Component
+class HttpBottleSizeClient implements BottleSizeClient {
+
+    private static final Logger log = LoggerFactory.getLogger(HttpBottleSizeClient.class);
+
+    private final ServiceClients clients;
+
+    HttpBottleSizeClient(ServiceClients clients) {
+        this.clients = clients;
+    }
+
+    @Override
+    public Map<ProductId, Integer> of(Collection<ProductId> wines) {
+        var products = clients.withServiceKey(BottleSizeLookupApi.class, ShopService.PRODUCTS);
+        try {
+            return wines.stream()
+                    .distinct()
+                    .map(ProductId::value)
+                    .gather(Gatherers.windowFixed(BottleSizeLookupApi.IDS_MAX))
+                    .flatMap(some -> products.sizes(new BottleSizeLookup(some)).stream())
+                    .collect(Collectors.toMap(it -> new ProductId(it.id()), BottleSize::bottleMl));
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .log("sizes of bottles not looked up");
+            throw new ProblemException(
+                    CommonProblem.SERVICE_UNAVAILABLE,
+                    "product-service did not tell the sizes of the bottles; try again in a moment");
+        }
+    }
+}

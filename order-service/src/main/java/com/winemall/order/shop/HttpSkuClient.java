@@ -1,0 +1,50 @@
+package com.winemall.order.shop;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.SkuApi;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.RestClientException;
+
+/// Looks the numbers up in product-service, with the operator's token. Only reports and workbooks
+/// use it, so no order depends on this call.
+@Component
+class HttpSkuClient implements SkuClient {
+
+    private static final Logger log = LoggerFactory.getLogger(HttpSkuClient.class);
+
+    private final ServiceClients clients;
+
+    HttpSkuClient(ServiceClients clients) {
+        this.clients = clients;
+    }
+
+    @Override
+    public Map<ProductId, String> of(Collection<ProductId> wines, String authorization) {
+        var products = clients.withToken(SkuApi.class, ShopService.PRODUCTS, authorization);
+        try {
+            return wines.stream()
+                    .distinct()
+                    .map(ProductId::value)
+                    .gather(Gatherers.windowFixed(SkuApi.IDS_MAX))
+                    .flatMap(some -> products.skus(new SkuApi.SkuLookup(some)).stream())
+                    .collect(Collectors.toMap(it -> new ProductId(it.id()), SkuApi.WineSku::sku));
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .log("numbers of wines not looked up");
+            throw new ProblemException(
+                    CommonProblem.SERVICE_UNAVAILABLE,
+                    "product-service did not tell the numbers of these wines; try again in a moment");
+        }
+    }
+}

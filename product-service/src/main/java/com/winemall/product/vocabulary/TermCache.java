@@ -1,0 +1,43 @@
+package com.winemall.product.vocabulary;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import org.springframework.stereotype.Component;
+
+/// Keeps the [TermLists] in memory. A change that was made through another instance takes effect
+/// here within a second.
+///
+/// Both methods may query the database, so do not call them while a row is being mapped.
+@Component
+public class TermCache {
+
+    private static final Duration KEPT_FOR = Duration.ofSeconds(1);
+
+    private final OwnTermRepository own;
+    private final Clock clock;
+    private volatile Kept kept = new Kept(TermLists.BUILT_IN, Instant.EPOCH);
+
+    TermCache(OwnTermRepository own, Clock clock) {
+        this.own = own;
+        this.clock = clock;
+    }
+
+    public TermLists get() {
+        var last = kept;
+        return Duration.between(last.readAt(), clock.instant()).abs().compareTo(KEPT_FOR) < 0
+                ? last.lists()
+                : reload();
+    }
+
+    /// Returns the lists as they are stored now.
+    public TermLists reload() {
+        var last = kept.lists();
+        var stored = own.all();
+        var lists = stored.equals(last.own()) ? last : new TermLists(stored);
+        kept = new Kept(lists, clock.instant());
+        return lists;
+    }
+
+    private record Kept(TermLists lists, Instant readAt) {}
+}

@@ -1,0 +1,61 @@
+package com.winemall.local.client;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+
+/// Creates members through the gateway: each signs up and logs in, and repeats the request if there
+/// are too many.
+public final class SignUpClient {
+
+    /// Each sign-up hashes two passwords; more at once would only wait longer.
+    private static final int AT_ONCE = 4;
+
+    private final MallClient mall;
+
+    public SignUpClient(MallClient mall) {
+        this.mall = mall.patient();
+    }
+
+    public List<Customer> make(int count) {
+        try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
+            var customers =
+                    IntStream.range(0, count)
+                            .mapToObj(_ -> CompletableFuture.supplyAsync(this::one, threads))
+                            .toList();
+            return customers.stream().map(CompletableFuture::join).toList();
+        }
+    }
+
+    private Customer one() {
+        var email = "customer-" + UUID.randomUUID() + "@example.com";
+        var password = UUID.randomUUID().toString();
+        var member =
+                mall.post(
+                                "/api/users",
+                                null,
+                                Map.of(
+                                        "email",
+                                        email,
+                                        "password",
+                                        password,
+                                        "name",
+                                        "Customer",
+                                        "locale",
+                                        "en"))
+                        .expect(201)
+                        .body();
+        var login =
+                mall.post("/api/auth/login", null, Map.of("email", email, "password", password))
+                        .expect(200)
+                        .body();
+        return new Customer(
+                member.get("id").asString(),
+                email,
+                member.get("name").asString(),
+                login.get("accessToken").asString());
+    }
+}
