@@ -119,8 +119,8 @@
                     <class>com.winemall.product.stock.OrderHolds</class>
                     <class>com.winemall.product.stock.BackorderQueue</class>
                     <class>com.winemall.product.stock.ReservationReplies</class>
-                    <class>com.winemall.product.stock.Reservations</class>
-                    <class>com.winemall.product.stock.Returns</class>
+                    <class>com.winemall.product.stock.ReservationRules</class>
+                    <class>com.winemall.product.stock.ReturnRules</class>
                     <class>com.winemall.product.stock.Stock</class>
                     <class>com.winemall.product.stock.StockBatch</class>
                     <class>com.winemall.coupon.redemption.RedemptionBatch</class>

@@ -65,7 +65,7 @@ server:
   port: 8080
   shutdown: graceful
   http2.enabled: false
-  # See TrustedProxies.
+  # See ClientAddressResolver.
   forward-headers-strategy: none
   max-http-request-header-size: 16KB
   netty:
@@ -104,7 +104,7 @@ management:
     exemplars.include: none
   # Clients do not decide which requests are recorded, whatever their traceparent says.
   opentelemetry.tracing.sampler: trace-id-ratio
-  # See RequestTracing.
+  # See RequestTracingFilter.
   observations.enable.http.server.requests: false
   metrics:
     tags.service: ${spring.application.name}
@@ -114,7 +114,7 @@ logging:
   pattern.console: "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %5p [%15.15t] %-36.36logger{35} : %m %kvp%n%wEx"
   level:
     root: info
-    # UpstreamErrors logs each failed call in one line.
+    # UpstreamErrorFilter logs each failed call in one line.
     reactor.netty: error
     io.lettuce: error
     # Spring Cloud Gateway's own settings use @Valid in a way that the validator has deprecated.
@@ -128,7 +128,7 @@ winemall:
     coupon-service.address: http://127.0.0.1:8084
     order-orchestrator.address: http://127.0.0.1:8085
     notification-service.address: http://127.0.0.1:8086
-  # How many requests a service gets at a time. The others wait for their turn, see RequestQueues.
+  # How many requests a service gets at a time. The others wait for their turn, see ServiceBulkhead.
   requests-at-once-max:
     ordinary: 32
     credentials: 16

@@ -58,7 +58,7 @@ spring:
     # By default each of a client's metrics is also an MBean. Micrometer reads them without JMX.
     properties.metric.reporters: ""
     admin:
-      # TopicCreation does this, and tries again after a failure.
+      # TopicCreator does this, and tries again after a failure.
       auto-create: false
       operation-timeout: 5s
     producer:

@@ -8,7 +8,7 @@ import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.test.TestTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,9 +19,9 @@ class DataLossIT {
 
     private final Mall mall;
     private final JdbcClient jdbc;
-    private final DataLosses dataLosses;
+    private final DataLossService dataLosses;
 
-    DataLossIT(Mall mall, JdbcClient jdbc, DataLosses dataLosses) {
+    DataLossIT(Mall mall, JdbcClient jdbc, DataLossService dataLosses) {
         this.mall = mall;
         this.jdbc = jdbc;
         this.dataLosses = dataLosses;

@@ -19,7 +19,7 @@ class DrainIT {
     private final int port;
     private final SmartLifecycle drain;
 
-    DrainIT(@LocalServerPort int port, @Qualifier("drain") SmartLifecycle drain) {
+    DrainIT(@LocalServerPort int port, @Qualifier("drainFilter") SmartLifecycle drain) {
         this.port = port;
         this.drain = drain;
     }

@@ -1,6 +1,6 @@
 package com.winemall.gateway;
 
-import com.winemall.gateway.routing.ServiceTimeouts;
+import com.winemall.gateway.routing.ServiceTimeoutPolicy;
 import com.winemall.gateway.routing.TimeoutProfile;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Primary;
 /// timeouts, so that a busy machine does not fail them.
 @TestComponent
 @Primary
-class ShortTimeouts extends ServiceTimeouts {
+class ShortTimeouts extends ServiceTimeoutPolicy {
 
     private static final Duration SHORT = Duration.ofMillis(300);
 

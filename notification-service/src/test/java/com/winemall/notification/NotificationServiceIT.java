@@ -72,7 +72,7 @@ import com.winemall.notification.provider.ses.SesServer.Answer;
 import com.winemall.notification.sending.MailSending;
 import com.winemall.notification.webhook.Receiver;
 import com.winemall.settings.ServiceKeys;
-import com.winemall.starter.secret.LinkTokens;
+import com.winemall.starter.secret.LinkTokenCipher;
 import com.winemall.starter.secret.Secret;
 import com.winemall.test.BadRecords;
 import com.winemall.test.OtherVersions;
@@ -114,8 +114,8 @@ class NotificationServiceIT {
 
     private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final LinkTokens LINK_TOKENS =
-            new LinkTokens(
+    private static final LinkTokenCipher LINK_TOKENS =
+            new LinkTokenCipher(
                     new ServiceKeys(
                             new MockEnvironment()
                                     .withProperty(ServiceKeys.PROPERTY, TestTokens.SERVICE_KEY)));

@@ -89,8 +89,8 @@ class TellingCustomersIT {
             @Autowired ScheduledAnnotationBeanPostProcessor schedules,
             @Autowired AnnouncementCorrectionJob corrections,
             @Autowired RushGauges gauges) {
-        schedules.postProcessBeforeDestruction(timer, "reminderTimer");
-        schedules.postProcessBeforeDestruction(corrections, "correctionTimer");
+        schedules.postProcessBeforeDestruction(timer, "reminderJob");
+        schedules.postProcessBeforeDestruction(corrections, "announcementCorrectionJob");
         schedules.postProcessBeforeDestruction(gauges, "rushGauges");
     }
 

@@ -9,8 +9,8 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.RetentionPeriods;
 import com.winemall.settings.ShopUrl;
 import com.winemall.settings.TrialMode;
-import com.winemall.spreadsheets.ColumnChoices;
-import com.winemall.starter.database.pubsub.PostgresNotifications;
+import com.winemall.spreadsheets.ColumnChoiceService;
+import com.winemall.starter.database.pubsub.PostgresPubSub;
 import java.util.function.Supplier;
 import javax.xml.transform.TransformerFactory;
 import org.springframework.boot.SpringApplication;
@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Import;
 @SpringBootApplication
 @ConfigurationPropertiesScan
 @EnableConfigurationProperties({RetentionPeriods.class, ShopUrl.class, TrialMode.class})
-@Import({ColumnChoices.class, PostgresNotifications.class})
+@Import({ColumnChoiceService.class, PostgresPubSub.class})
 public class OrderApplication {
 
     public static void main(String[] arguments) {

@@ -24,14 +24,14 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.Wave;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
-import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.settings.OfferedMethod;
@@ -179,20 +179,20 @@ class ArchitectureTest {
                                                     Wave.Kept.class)));
 
     @ArchTest
-    static final ArchRule ONLY_ORDER_BATCHES_WRITES_ORDERS =
+    static final ArchRule ONLY_THE_CHANGE_SERVICE_WRITES_ORDERS =
             noClasses()
                     .that()
-                    .doNotBelongToAnyOf(OrderBatches.class)
+                    .doNotBelongToAnyOf(OrderChangeService.class)
                     .should()
                     .callMethodWhere(
                             target(owner(type(OrderRepository.class)))
                                     .and(target(nameMatching("insert|update|lock.*"))));
 
     @ArchTest
-    static final ArchRule ONLY_SALE_CHANGES_WRITES_SALES =
+    static final ArchRule ONLY_THE_CHANGE_SERVICE_WRITES_SALES =
             noClasses()
                     .that()
-                    .doNotBelongToAnyOf(SaleChanges.class)
+                    .doNotBelongToAnyOf(SaleChangeService.class)
                     .should()
                     .callMethodWhere(
                             target(owner(type(SaleRepository.class)))

@@ -1,11 +1,11 @@
 package com.winemall.order;
 
-import com.winemall.order.orders.AnswerTimeouts;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
 import java.time.Duration;
 
 /// The timeouts of a shipped service, which a test shortens if it leaves a request without its
 /// result on purpose. No advance of the clock ends the wait of a request.
-public final class ShortenedTimeouts extends AnswerTimeouts {
+public final class ShortenedTimeouts extends ResponseTimeoutPolicy {
 
     private static final Duration SHORT = Duration.ofMillis(100);
 

@@ -1,6 +1,6 @@
 package com.winemall.product;
 
-import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.ColumnChoiceService;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Import;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
-@Import(ColumnChoices.class)
+@Import(ColumnChoiceService.class)
 public class ProductApplication {
 
     public static void main(String[] arguments) {

@@ -1,7 +1,7 @@
 package com.winemall.user;
 
 import com.winemall.settings.ShopUrl;
-import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.starter.security.AccessRules;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -15,7 +15,7 @@ import org.springframework.security.oauth2.server.resource.web.DefaultBearerToke
 @SpringBootApplication
 @ConfigurationPropertiesScan
 @EnableConfigurationProperties(ShopUrl.class)
-@Import(ColumnChoices.class)
+@Import(ColumnChoiceService.class)
 public class UserApplication {
 
     public static void main(String[] arguments) {

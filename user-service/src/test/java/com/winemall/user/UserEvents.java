@@ -14,7 +14,7 @@ import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.settings.ServiceKeys;
-import com.winemall.starter.secret.LinkTokens;
+import com.winemall.starter.secret.LinkTokenCipher;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
 import java.time.Instant;
@@ -29,8 +29,8 @@ import org.springframework.mock.env.MockEnvironment;
 /// Reads the events about members that are published from now on.
 public final class UserEvents implements AutoCloseable {
 
-    private static final LinkTokens LINK_TOKENS =
-            new LinkTokens(
+    private static final LinkTokenCipher LINK_TOKENS =
+            new LinkTokenCipher(
                     new ServiceKeys(
                             new MockEnvironment()
                                     .withProperty(ServiceKeys.PROPERTY, TestTokens.SERVICE_KEY)));

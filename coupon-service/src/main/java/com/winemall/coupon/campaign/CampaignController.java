@@ -2,14 +2,14 @@ package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.coupon.CouponApiProblem;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -46,15 +46,15 @@ class CampaignController {
     private static final Logger log = LoggerFactory.getLogger(CampaignController.class);
 
     private final CampaignRepository campaigns;
-    private final Pools pools;
-    private final Idempotency idempotency;
+    private final PoolService pools;
+    private final IdempotencyService idempotency;
     private final IdGenerator ids;
     private final Clock clock;
 
     CampaignController(
             CampaignRepository campaigns,
-            Pools pools,
-            Idempotency idempotency,
+            PoolService pools,
+            IdempotencyService idempotency,
             IdGenerator ids,
             Clock clock) {
         this.campaigns = campaigns;

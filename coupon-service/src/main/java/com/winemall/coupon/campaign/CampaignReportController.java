@@ -6,10 +6,10 @@ import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolStatistics;
 import com.winemall.firstcome.pool.PoolView;
 import com.winemall.firstcome.proof.AdmissionLog;
-import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.firstcome.proof.AdmissionReceiptSigner;
 import com.winemall.firstcome.upkeep.PoolAudit;
-import com.winemall.firstcome.upkeep.PoolAudits;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolAuditor;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
@@ -33,18 +33,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/coupon-campaigns")
 class CampaignReportController {
 
-    private final Pools pools;
+    private final PoolService pools;
     private final StatisticsRecorder statistics;
-    private final PoolAudits audits;
+    private final PoolAuditor audits;
     private final AdmissionLog log;
-    private final AdmissionReceipts receipts;
+    private final AdmissionReceiptSigner receipts;
 
     CampaignReportController(
-            Pools pools,
+            PoolService pools,
             StatisticsRecorder statistics,
-            PoolAudits audits,
+            PoolAuditor audits,
             AdmissionLog log,
-            AdmissionReceipts receipts) {
+            AdmissionReceiptSigner receipts) {
         this.pools = pools;
         this.statistics = statistics;
         this.audits = audits;

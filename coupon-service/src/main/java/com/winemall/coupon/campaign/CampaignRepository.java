@@ -6,7 +6,7 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.postgres.LotteryRepository;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Clock;
@@ -33,14 +33,14 @@ public class CampaignRepository {
 
     private final CampaignDefinitionRepository definitions;
     private final JdbcClient jdbc;
-    private final Pools pools;
+    private final PoolService pools;
     private final LotteryRepository lotteries;
     private final Clock clock;
 
     CampaignRepository(
             CampaignDefinitionRepository definitions,
             JdbcClient jdbc,
-            Pools pools,
+            PoolService pools,
             LotteryRepository lotteries,
             Clock clock) {
         this.definitions = definitions;

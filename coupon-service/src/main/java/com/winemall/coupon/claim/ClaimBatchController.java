@@ -1,6 +1,6 @@
 package com.winemall.coupon.claim;
 
-import com.winemall.firstcome.batches.EntryBatches;
+import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -14,10 +14,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ClaimBatchController {
 
-    private final EntryBatches batches;
-    private final CampaignClaims claims;
+    private final EntryBatchHandler batches;
+    private final ClaimEntryHandler claims;
 
-    ClaimBatchController(EntryBatches batches, CampaignClaims claims) {
+    ClaimBatchController(EntryBatchHandler batches, ClaimEntryHandler claims) {
         this.batches = batches;
         this.claims = claims;
     }
@@ -25,7 +25,7 @@ class ClaimBatchController {
     @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/claims")
     void claim(
-            @RequestBody EntryBatches.Batch batch,
+            @RequestBody EntryBatchHandler.Batch batch,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {

@@ -5,7 +5,7 @@ import com.winemall.coupon.CouponApiProblem;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -31,10 +31,10 @@ import org.springframework.web.bind.annotation.RestController;
 class ClaimController {
 
     private final ClaimService claims;
-    private final CampaignClaims claiming;
-    private final Idempotency idempotency;
+    private final ClaimEntryHandler claiming;
+    private final IdempotencyService idempotency;
 
-    ClaimController(ClaimService claims, CampaignClaims claiming, Idempotency idempotency) {
+    ClaimController(ClaimService claims, ClaimEntryHandler claiming, IdempotencyService idempotency) {
         this.claims = claims;
         this.claiming = claiming;
         this.idempotency = idempotency;
@@ -90,7 +90,7 @@ class ClaimController {
     ResponseEntity<ClaimResponse> mine(@PathVariable UUID campaignId, Caller caller) {
         var campaign = new CampaignId(campaignId);
         return claims.find(campaign, caller.id())
-                .map(outcome -> CampaignClaims.response(campaign, outcome))
+                .map(outcome -> ClaimEntryHandler.response(campaign, outcome))
                 .orElseThrow(ClaimController::noClaim);
     }
 
@@ -111,7 +111,7 @@ class ClaimController {
                     throw new ProblemException(
                             CouponApiProblem.NOT_IN_QUEUE,
                             "If you got a coupon in the meantime, you can give it back");
-            case NOT_READY -> throw CampaignClaims.unavailable();
+            case NOT_READY -> throw ClaimEntryHandler.unavailable();
         }
     }
 

@@ -11,7 +11,7 @@ import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.firstcome.proof.AdmissionReceiptSigner;
 import com.winemall.starter.IdGenerator;
 import java.time.Duration;
 import java.util.List;
@@ -30,14 +30,14 @@ public class ClaimService {
     private final AdmissionService admissions;
     private final CouponRepository coupons;
     private final CampaignRepository campaigns;
-    private final AdmissionReceipts receipts;
+    private final AdmissionReceiptSigner receipts;
     private final IdGenerator ids;
 
     ClaimService(
             AdmissionService admissions,
             CouponRepository coupons,
             CampaignRepository campaigns,
-            AdmissionReceipts receipts,
+            AdmissionReceiptSigner receipts,
             IdGenerator ids) {
         this.admissions = admissions;
         this.coupons = coupons;

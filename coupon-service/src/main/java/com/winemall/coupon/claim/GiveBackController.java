@@ -2,9 +2,9 @@ package com.winemall.coupon.claim;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.CouponApiProblem;
-import com.winemall.coupon.code.CodeAttempts;
+import com.winemall.coupon.code.CodeAttemptLimiter;
 import com.winemall.coupon.code.NormalizedCode;
-import com.winemall.firstcome.admission.Admissions;
+import com.winemall.firstcome.admission.AdmissionSettlementService;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.CommonProblem;
@@ -36,15 +36,15 @@ class GiveBackController {
     private static final String GIVEN_BACK = "givenBack";
 
     private final CouponRepository coupons;
-    private final Admissions admissions;
-    private final CodeAttempts attempts;
+    private final AdmissionSettlementService admissions;
+    private final CodeAttemptLimiter attempts;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     GiveBackController(
             CouponRepository coupons,
-            Admissions admissions,
-            CodeAttempts attempts,
+            AdmissionSettlementService admissions,
+            CodeAttemptLimiter attempts,
             TransactionOperations transaction,
             Clock clock) {
         this.coupons = coupons;

@@ -3,7 +3,7 @@ package com.winemall.coupon.redemption;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.reply.CouponReply;
-import com.winemall.coupon.code.CodeAttempts;
+import com.winemall.coupon.code.CodeAttemptLimiter;
 import com.winemall.coupon.code.NormalizedCode;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -23,10 +23,10 @@ public class CouponCommandHandler {
     private static final Logger log = LoggerFactory.getLogger(CouponCommandHandler.class);
 
     private final RedemptionRepository redemptions;
-    private final CodeAttempts attempts;
+    private final CodeAttemptLimiter attempts;
     private final Clock clock;
 
-    CouponCommandHandler(RedemptionRepository redemptions, CodeAttempts attempts, Clock clock) {
+    CouponCommandHandler(RedemptionRepository redemptions, CodeAttemptLimiter attempts, Clock clock) {
         this.redemptions = redemptions;
         this.attempts = attempts;
         this.clock = clock;

@@ -5,7 +5,7 @@ import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.reply.CouponReply;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
@@ -17,9 +17,9 @@ import org.springframework.stereotype.Component;
 class CouponCommandListener implements PollListener<CouponCommand> {
 
     private final CouponCommandHandler handler;
-    private final DataLosses dataLosses;
+    private final DataLossService dataLosses;
 
-    CouponCommandListener(CouponCommandHandler handler, DataLosses dataLosses) {
+    CouponCommandListener(CouponCommandHandler handler, DataLossService dataLosses) {
         this.handler = handler;
         this.dataLosses = dataLosses;
     }

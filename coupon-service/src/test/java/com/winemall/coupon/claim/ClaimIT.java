@@ -21,8 +21,8 @@ import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.redis.PoolScriptClient;
-import com.winemall.firstcome.upkeep.PoolAudits;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolAuditor;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.starter.IdGenerator;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -56,7 +56,7 @@ class ClaimIT {
     @AutoClose private static TestTopic<CouponEvent> events;
 
     private final Mall mall;
-    private final Pools pools;
+    private final PoolService pools;
     private final ClaimService claims;
     private final JdbcClient jdbc;
     private final PoolScriptClient scripts;
@@ -65,7 +65,7 @@ class ClaimIT {
 
     ClaimIT(
             Mall mall,
-            Pools pools,
+            PoolService pools,
             ClaimService claims,
             JdbcClient jdbc,
             PoolScriptClient scripts,
@@ -196,7 +196,7 @@ class ClaimIT {
     void an_administrator_resumes_a_campaign_that_was_paused_for_drift() {
         var campaign = mall.campaignOf(1);
         var resume = "/api/coupon-campaigns/" + campaign + "/resume";
-        pools.pause(campaign.value(), PoolAudits.DRIFT);
+        pools.pause(campaign.value(), PoolAuditor.DRIFT);
         assertThat(mall.claim(campaign, mall.aCustomer()).refusal())
                 .isEqualTo("409 CAMPAIGN_NOT_OPEN");
 

@@ -12,7 +12,7 @@ import java.util.List;
 /// argument that begins with a service's name is for that service only:
 /// `--gateway:server.port=9000`. `@FILE` stands for the arguments in a file, one on each line,
 /// which is read at each start of a service. `--training` records a start cache and ends; see
-/// [Training].
+/// [AotTrainingRun].
 public final class AllInOne {
 
     /// The port of [ControlServer].
@@ -21,13 +21,13 @@ public final class AllInOne {
     private AllInOne() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Services.prepareJvm();
+        ServiceLauncher.prepareJvm();
         exitOnUnknownVariables();
         if (List.of(arguments).contains("--training")) {
-            Training.run();
+            AotTrainingRun.run();
             System.exit(0);
         }
-        var services = new Services(arguments, _ -> {});
+        var services = new ServiceLauncher(arguments, _ -> {});
         ControlServer.start(PORT, services.runners());
         Runtime.getRuntime().addShutdownHook(new Thread(services::stop, "stop"));
         services.start();

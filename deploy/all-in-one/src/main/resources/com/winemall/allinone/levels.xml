@@ -1,6 +1,6 @@
 <!-- One logging system serves all services: their logging.* settings have no effect. -->
 <included>
-  <conversionRule conversionWord="service" class="com.winemall.allinone.ServiceName"/>
+  <conversionRule conversionWord="service" class="com.winemall.allinone.ServiceNameConverter"/>
   <logger name="com.zaxxer.hikari" level="warn"/>
   <logger name="io.lettuce" level="error"/>
   <!-- It would warn for each invoice that it ignores the font's variants of letters. -->

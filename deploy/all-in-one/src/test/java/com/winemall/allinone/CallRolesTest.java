@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.security.SecurityAutoConfiguration;
-import com.winemall.starter.web.ProblemAnswers;
+import com.winemall.starter.web.ProblemWriter;
 import com.winemall.test.TestTokens;
 import com.winemall.tokens.Role;
 import jakarta.servlet.http.HttpServletRequest;
@@ -84,7 +84,7 @@ class CallRolesTest {
                 .withPropertyValues("winemall.tokens.keys=http://127.0.0.1:1/keys")
                 .withPropertyValues(ServiceKeys.PROPERTY + "=" + TestTokens.SERVICE_KEY)
                 .withBean(Clock.class, Clock::systemUTC)
-                .withBean(ProblemAnswers.class, () -> new ProblemAnswers(JsonMapper.shared()))
+                .withBean(ProblemWriter.class, () -> new ProblemWriter(JsonMapper.shared()))
                 .run(context -> {
                     access =
                             context.getBean(SecurityFilterChain.class).getFilters().stream()

@@ -6,11 +6,11 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.winemall.gateway.access.PublicPaths;
-import com.winemall.notification.webhook.WebhookDescriptions;
-import com.winemall.order.settings.SettingSchemas;
-import com.winemall.product.catalogue.ProductSchemas;
+import com.winemall.notification.webhook.WebhookDescriptionCustomizer;
+import com.winemall.order.settings.SettingSchemaConverter;
+import com.winemall.product.catalogue.ProductSchemaCustomizer;
 import com.winemall.starter.openapi.OpenApiAutoConfiguration;
-import com.winemall.user.member.ConstraintSchemas;
+import com.winemall.user.member.ConstraintSchemaCustomizer;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;
@@ -79,14 +79,14 @@ class OpenApiTest {
                         context -> context.getEnvironment().getPropertySources().addLast(defaults))
                 .withPropertyValues("springdoc.writer-with-order-by-keys=true")
                 .withInitializer(AllControllers::addTo)
-                .withBean(WebhookDescriptions.class)
+                .withBean(WebhookDescriptionCustomizer.class)
                 // Order matters: this describes the webhook payloads added above, and
-                // ProductSchemas copies its descriptions.
+                // ProductSchemaCustomizer copies its descriptions.
                 .withBean(JavadocDescriptions.class, new JavadocReader(Path.of("../..")))
-                .withBean(ProductSchemas.class)
-                .withBean(SettingSchemas.class)
+                .withBean(ProductSchemaCustomizer.class)
+                .withBean(SettingSchemaConverter.class)
                 .withBean(NameRecorder.class)
-                .withBean(ConstraintSchemas.class)
+                .withBean(ConstraintSchemaCustomizer.class)
                 .run(context ->
                         yaml =
                                 MockMvcBuilders.webAppContextSetup(context)

@@ -31,14 +31,14 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
     private static final Set<String> LOGOUTS =
             Set.of("POST /api/auth/logout", "DELETE /api/session");
 
-    private final ApiKeyTokens keys;
+    private final ApiKeyTokenExchanger keys;
     private final Authenticator authenticator;
     private final RevocationCache revocations;
     private final RateLimiter limits;
     private final ProblemWriter problems;
 
     AuthenticationFilter(
-            ApiKeyTokens keys,
+            ApiKeyTokenExchanger keys,
             Authenticator authenticator,
             RevocationCache revocations,
             RateLimiter limits,

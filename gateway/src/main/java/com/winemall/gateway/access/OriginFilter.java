@@ -29,10 +29,10 @@ class OriginFilter implements RequestFilter {
     private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
 
     private final AtomicReference<Instant> nextWarning = new AtomicReference<>(Instant.MIN);
-    private final CorsResponses cors;
+    private final CorsResponseFilter cors;
     private final Clock clock;
 
-    OriginFilter(CorsResponses cors, Clock clock) {
+    OriginFilter(CorsResponseFilter cors, Clock clock) {
         this.cors = cors;
         this.clock = clock;
     }

@@ -12,19 +12,19 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /// A token bucket rate limiter per customer and per IP address, checked in one Redis round trip.
-/// While Redis is down or slow, each gateway falls back to [LocalBuckets] with the same limits.
+/// While Redis is down or slow, each gateway falls back to [LocalTokenBucketStore] with the same limits.
 /// Thread-safe.
 @Component
 public class RateLimiter {
 
-    private final TokenBuckets buckets;
+    private final RedisTokenBucketStore buckets;
     private final RateLimitSettings settings;
     private final CircuitBreaker redis;
-    private final LocalBuckets local = new LocalBuckets();
+    private final LocalTokenBucketStore local = new LocalTokenBucketStore();
     private final Counter limitedLocally;
 
     RateLimiter(
-            TokenBuckets buckets,
+            RedisTokenBucketStore buckets,
             RateLimitSettings settings,
             CircuitBreakerRegistry breakers,
             MeterRegistry meters) {

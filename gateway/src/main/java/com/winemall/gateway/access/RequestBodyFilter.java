@@ -4,7 +4,7 @@ import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.ProblemWriter;
 import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.QuotaExceededException;
-import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.QuotaFactory;
 import com.winemall.gateway.server.ServerConfiguration;
 import io.netty.channel.ChannelException;
 import java.util.Locale;
@@ -47,7 +47,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
     private final Quota longBodies;
     private final Quota files;
 
-    RequestBodyFilter(ProblemWriter problems, Quotas quotas) {
+    RequestBodyFilter(ProblemWriter problems, QuotaFactory quotas) {
         this.shortBodies = quotas.create("short-bodies", 32 * MB, 2 * MB, MB);
         this.longBodies = quotas.create("long-bodies", 24 * MB, 3 * MB, MB);
         this.files = quotas.create("files", 48 * MB, 32 * MB);

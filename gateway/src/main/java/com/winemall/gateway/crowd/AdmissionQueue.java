@@ -2,7 +2,7 @@ package com.winemall.gateway.crowd;
 
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.QuotaFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ public class AdmissionQueue {
     private int admittedSinceSweep;
     private boolean isBackpressured;
 
-    AdmissionQueue(Quotas quotas) {
+    AdmissionQueue(QuotaFactory quotas) {
         this.quota = quotas.create("waiting-room", PLACES_MAX, PLACES_PER_ADDRESS_MAX);
     }
 

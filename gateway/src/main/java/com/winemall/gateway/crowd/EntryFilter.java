@@ -29,7 +29,7 @@ import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 
-/// Intercepts entry and claim requests before routing, and hands them to [Entries]. A request
+/// Intercepts entry and claim requests before routing, and hands them to [EntryService]. A request
 /// without a token falls through to the routes, which reject it.
 ///
 /// This must be the last web filter, because it short-circuits the chain.
@@ -42,10 +42,10 @@ class EntryFilter implements WebFilter {
 
     private final ProblemWriter problems;
     private final List<Target> targets = Stream.of(PoolKind.values()).map(Target::of).toList();
-    private final Entries entries;
+    private final EntryService entries;
     private final RequestBodyFilter bodies;
 
-    EntryFilter(ProblemWriter problems, Entries entries, RequestBodyFilter bodies) {
+    EntryFilter(ProblemWriter problems, EntryService entries, RequestBodyFilter bodies) {
         this.problems = problems;
         this.entries = entries;
         this.bodies = bodies;

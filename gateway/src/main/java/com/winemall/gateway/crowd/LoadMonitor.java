@@ -1,10 +1,10 @@
 package com.winemall.gateway.crowd;
 
-import com.winemall.gateway.routing.RequestQueues;
+import com.winemall.gateway.routing.ServiceBulkhead;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.QuotaFactory;
 import com.winemall.gateway.server.RecentDelay;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -50,7 +50,7 @@ public class LoadMonitor implements SmartLifecycle {
     /// The weight of a probe in the moving average of the lag.
     private static final double SMOOTHING = 0.25;
 
-    private final RequestQueues queues;
+    private final ServiceBulkhead queues;
     private final RecentDelay renewalLatency = new RecentDelay();
     private final AtomicInteger renewals = new AtomicInteger();
     private final AtomicInteger entries = new AtomicInteger();
@@ -62,7 +62,7 @@ public class LoadMonitor implements SmartLifecycle {
     private volatile long lagNanos;
     private volatile Disposable probing = Disposables.disposed();
 
-    LoadMonitor(Quotas quotas, RequestQueues queues, MeterRegistry meters) {
+    LoadMonitor(QuotaFactory quotas, ServiceBulkhead queues, MeterRegistry meters) {
         this.queues = queues;
         requests = quotas.create("load", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
         countedEntries =

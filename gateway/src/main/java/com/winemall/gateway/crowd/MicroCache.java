@@ -6,7 +6,7 @@ import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.QuotaFactory;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.SharedRead;
@@ -49,7 +49,7 @@ public class MicroCache {
     private final ServiceClient calls;
     private final CurrentSettings settings;
 
-    MicroCache(ServiceClient calls, CurrentSettings settings, Quotas quotas) {
+    MicroCache(ServiceClient calls, CurrentSettings settings, QuotaFactory quotas) {
         this.running = quotas.create("shared-reads", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
         this.calls = calls;
         this.settings = settings;

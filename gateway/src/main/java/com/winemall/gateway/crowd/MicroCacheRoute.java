@@ -3,7 +3,7 @@ package com.winemall.gateway.crowd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.gateway.access.AccessToken;
-import com.winemall.gateway.access.DirectAuthentication;
+import com.winemall.gateway.access.DirectRouteAuthenticator;
 import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.NettyExchange;
@@ -23,9 +23,9 @@ import reactor.netty.http.server.HttpServerRequest;
 class MicroCacheRoute implements DirectRoute {
 
     private final MicroCache answers;
-    private final DirectAuthentication authentication;
+    private final DirectRouteAuthenticator authentication;
 
-    MicroCacheRoute(MicroCache answers, DirectAuthentication authentication) {
+    MicroCacheRoute(MicroCache answers, DirectRouteAuthenticator authentication) {
         this.answers = answers;
         this.authentication = authentication;
     }

@@ -47,7 +47,7 @@ class OrderFeedClient {
     private final LoadBalancer instances;
     private final HttpClient http;
     private final JsonMapper json;
-    private volatile @Nullable FeedRequests requests;
+    private volatile @Nullable FeedRequestWriter requests;
     private Disposable running = Disposables.disposed();
 
     OrderFeedClient(
@@ -127,7 +127,7 @@ class OrderFeedClient {
 
     private Mono<Void> receive(Connection connection, Listener listener) {
         log.info("live feed connected");
-        var opened = new FeedRequests(connection.channel());
+        var opened = new FeedRequestWriter(connection.channel());
         requests = opened;
         listener.connected();
         opened.flush();

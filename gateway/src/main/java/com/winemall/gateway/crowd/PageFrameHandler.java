@@ -14,12 +14,12 @@ class PageFrameHandler {
 
     private static final List<String> ENVELOPE = List.of("type", "id", "path", "key", "ticket");
 
-    private final Watches watches;
-    private final Entries entries;
+    private final SubscriptionPublisher watches;
+    private final EntryService entries;
     private final JsonMapper json;
     private final Clock clock;
 
-    PageFrameHandler(Watches watches, Entries entries, JsonMapper json, Clock clock) {
+    PageFrameHandler(SubscriptionPublisher watches, EntryService entries, JsonMapper json, Clock clock) {
         this.watches = watches;
         this.entries = entries;
         this.json = json;

@@ -13,7 +13,7 @@ import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.gateway.server.ProblemWriter;
 import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.QuotaFactory;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -47,7 +47,7 @@ class RenewalRoute implements DirectRoute {
             ProblemWriter problems,
             RenewalQueue queue,
             RateLimiter limits,
-            Quotas quotas,
+            QuotaFactory quotas,
             LoadMonitor load) {
         this.load = load;
         this.problems = problems;

@@ -1,6 +1,6 @@
 package com.winemall.gateway.crowd;
 
-import com.winemall.gateway.access.DirectAuthentication;
+import com.winemall.gateway.access.DirectRouteAuthenticator;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.GatewayProblem;
@@ -19,7 +19,7 @@ import reactor.netty.Connection;
 import reactor.netty.http.server.WebsocketServerSpec;
 import reactor.netty.http.websocket.WebsocketInbound;
 
-/// Accepts the WebSocket of a page. The page then belongs to [PageConnections], and
+/// Accepts the WebSocket of a page. The page then belongs to [PageConnectionRegistry], and
 /// [PageFrameHandler] reads its frames.
 @Component
 class WebSocketRoute implements DirectRoute {
@@ -32,15 +32,15 @@ class WebSocketRoute implements DirectRoute {
 
     private static final String BEARER = "bearer";
 
-    private final DirectAuthentication authentication;
-    private final PageConnections pages;
+    private final DirectRouteAuthenticator authentication;
+    private final PageConnectionRegistry pages;
     private final PageFrameHandler requests;
     private final ConnectionSettings settings;
     private final PageLoadTracker pageLoads;
 
     WebSocketRoute(
-            DirectAuthentication authentication,
-            PageConnections pages,
+            DirectRouteAuthenticator authentication,
+            PageConnectionRegistry pages,
             PageFrameHandler requests,
             PageLoadTracker pageLoads,
             ConnectionSettings settings) {

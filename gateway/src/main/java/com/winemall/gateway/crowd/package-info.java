@@ -1,5 +1,5 @@
-/// Handles flash sale traffic spikes: batched [Entries] and token refreshes (ADR 51, 77),
-/// [PageConnections], the [MicroCache] and [LoadShedding] (ADR 52), and the [WaitingRoom] (ADR
+/// Handles flash sale traffic spikes: batched [EntryService] and token refreshes (ADR 51, 77),
+/// [PageConnectionRegistry], the [MicroCache] and [LoadSheddingFilter] (ADR 52), and the [WaitingRoom] (ADR
 /// 107).
 @ApplicationModule(allowedDependencies = {"access", "routing", "server"})
 @NullMarked

@@ -38,19 +38,19 @@ class CrawlerRoutes {
 
     private final Supplier<Mono<List<String>>> paths;
 
-    CrawlerRoutes(HtmlHeads heads, CatalogueClient catalogue, CurrentSettings settings) {
+    CrawlerRoutes(HtmlHeadFactory heads, CatalogueClient catalogue, CurrentSettings settings) {
         var pages = Flux.fromIterable(heads.listed()).filter(path -> !path.contains("{"));
         var wines =
                 catalogue
                         .wines()
-                        .filter(HtmlHeads::isForSale)
-                        .map(wine -> HtmlHeads.WINE.replace("{id}", wine.path("id").asString()));
+                        .filter(HtmlHeadFactory::isForSale)
+                        .map(wine -> HtmlHeadFactory.WINE.replace("{id}", wine.path("id").asString()));
         var releases =
                 catalogue
                         .releases()
                         .filter(release -> !release.path("status").asString().equals("CLOSED"))
                         .map(release ->
-                                HtmlHeads.RELEASE.replace("{id}", release.path("id").asString()));
+                                HtmlHeadFactory.RELEASE.replace("{id}", release.path("id").asString()));
         // A change of the settings may hide the wines, so it starts a new cache.
         this.paths =
                 settings.derive(_ ->
@@ -88,11 +88,11 @@ class CrawlerRoutes {
 
                         Sitemap: %s
                         """
-                                .formatted(HtmlHeads.absolute(request, "/sitemap.xml")));
+                                .formatted(HtmlHeadFactory.absolute(request, "/sitemap.xml")));
     }
 
     private Mono<ServerResponse> sitemap(ServerRequest request) {
-        var shop = HtmlUtils.htmlEscape(HtmlHeads.absolute(request, "").toString(), "UTF-8");
+        var shop = HtmlUtils.htmlEscape(HtmlHeadFactory.absolute(request, "").toString(), "UTF-8");
         return paths.get()
                 .map(all ->
                         all.stream()

@@ -20,7 +20,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Serves each page URL with one of the [HtmlDocuments], or with the [WaitingPage].
+/// Serves each page URL with one of the [HtmlDocumentRenderer], or with the [WaitingPage].
 @Component
 class DocumentRoute implements DirectRoute {
 
@@ -47,7 +47,7 @@ class DocumentRoute implements DirectRoute {
     /// The paths that end with a variable, keyed by prefix.
     private final Map<String, String> byParent = new HashMap<>();
 
-    private final HtmlDocuments documents;
+    private final HtmlDocumentRenderer documents;
     private final CurrentSettings settings;
     private final Authenticator authenticator;
     private final WaitingRoom room;
@@ -55,7 +55,7 @@ class DocumentRoute implements DirectRoute {
     private final Supplier<WaitingPage> waitingPage;
 
     DocumentRoute(
-            HtmlDocuments documents,
+            HtmlDocumentRenderer documents,
             Authenticator authenticator,
             CurrentSettings settings,
             WaitingRoom room,
@@ -123,7 +123,7 @@ class DocumentRoute implements DirectRoute {
 
     private Mono<Void> send(NettyExchange exchange, PageAddress address, boolean isPrivate) {
         return authenticator
-                .memberOf(Preloads.existFor(address.page()) ? AccessCookie.of(exchange) : null)
+                .memberOf(PreloadRenderer.existFor(address.page()) ? AccessCookie.of(exchange) : null)
                 .flatMap(member -> documents.of(address, exchange.headers(), member.orElse(null)))
                 .map(document -> isPrivate ? document.asPrivate() : document)
                 .flatMap(document ->

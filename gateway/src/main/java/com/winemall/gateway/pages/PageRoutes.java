@@ -58,7 +58,7 @@ class PageRoutes {
     }
 
     @Bean
-    RouterFunction<ServerResponse> pages(HtmlDocuments documents, PageSettings settings) {
+    RouterFunction<ServerResponse> pages(HtmlDocumentRenderer documents, PageSettings settings) {
         var reading = methods(HttpMethod.GET, HttpMethod.HEAD);
         var routes = RouterFunctions.route();
         var bar = settings.localBar();
@@ -89,7 +89,7 @@ class PageRoutes {
     }
 
     private static Mono<ServerResponse> notFound(
-            ServerRequest request, HtmlDocuments documents, String entryPoint) {
+            ServerRequest request, HtmlDocumentRenderer documents, String entryPoint) {
         var asked = request.headers().asHttpHeaders();
         var document = documents.notFound(entryPoint, asked);
         var headers = new HttpHeaders();

@@ -8,7 +8,7 @@ import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
 import com.winemall.gateway.routing.UpstreamService;
 import com.winemall.gateway.server.Quota;
-import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.QuotaFactory;
 import java.time.Duration;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
@@ -45,7 +45,7 @@ class PublishedFileCache {
     private final Quota running;
     private final ServiceClient calls;
 
-    PublishedFileCache(ServiceClient calls, Quotas quotas) {
+    PublishedFileCache(ServiceClient calls, QuotaFactory quotas) {
         this.running = quotas.create("file-reads", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
         this.calls = calls;
     }

@@ -70,7 +70,7 @@ class ShopController {
         return view.get();
     }
 
-    /// This is a bean because [HtmlDocuments] embeds it in the HTML of the pages.
+    /// This is a bean because [HtmlDocumentRenderer] embeds it in the HTML of the pages.
     @Bean
     Supplier<ShopView> shopView() {
         return view;

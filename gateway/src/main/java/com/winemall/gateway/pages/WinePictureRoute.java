@@ -24,10 +24,10 @@ class WinePictureRoute {
 
     private static final CacheControl FOR_A_WHILE = CacheControl.maxAge(Duration.ofMinutes(10));
 
-    private final HtmlHeads heads;
+    private final HtmlHeadFactory heads;
     private final CatalogueClient catalogue;
 
-    WinePictureRoute(HtmlHeads heads, CatalogueClient catalogue) {
+    WinePictureRoute(HtmlHeadFactory heads, CatalogueClient catalogue) {
         this.heads = heads;
         this.catalogue = catalogue;
     }
@@ -37,20 +37,20 @@ class WinePictureRoute {
     @Order(0)
     RouterFunction<ServerResponse> winePictures() {
         return RouterFunctions.route(
-                methods(HttpMethod.GET, HttpMethod.HEAD).and(path(HtmlHeads.WINE + "/picture")),
+                methods(HttpMethod.GET, HttpMethod.HEAD).and(path(HtmlHeadFactory.WINE + "/picture")),
                 this::redirect);
     }
 
     private Mono<ServerResponse> redirect(ServerRequest request) {
         var picture =
                 heads.isOpenToAll()
-                        ? catalogue.wine(request.pathVariable("id")).map(HtmlHeads::picture)
+                        ? catalogue.wine(request.pathVariable("id")).map(HtmlHeadFactory::picture)
                         : Mono.<String>empty();
         // CatalogueClient has logged the cause of an error. No cache may keep the substitute for
         // it.
-        return picture.defaultIfEmpty(HtmlHeads.ANY_BOTTLE)
+        return picture.defaultIfEmpty(HtmlHeadFactory.ANY_BOTTLE)
                 .flatMap(path -> redirectTo(path, FOR_A_WHILE))
-                .onErrorResume(_ -> redirectTo(HtmlHeads.ANY_BOTTLE, CacheControl.noStore()));
+                .onErrorResume(_ -> redirectTo(HtmlHeadFactory.ANY_BOTTLE, CacheControl.noStore()));
     }
 
     private static Mono<ServerResponse> redirectTo(String path, CacheControl caching) {

@@ -3,7 +3,7 @@ package com.winemall.gateway.routing;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.QuotaFactory;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
@@ -44,14 +44,14 @@ public class LoadBalancer {
                     .expireAfterWrite(BETWEEN_COUNTED_FAILURES)
                     .build();
     private final boolean hasShares;
-    private final ServiceInstances instances;
+    private final ServiceDiscovery instances;
     private final CircuitBreakerRegistry breakers;
 
     /// One counter per upstream. With a shared counter, requests that alternate between two
     /// services would always reach the same instance of each.
     private final Map<Upstream, AtomicInteger> calls = new ConcurrentHashMap<>();
 
-    LoadBalancer(ServiceInstances instances, CircuitBreakerRegistry breakers, Quotas quotas) {
+    LoadBalancer(ServiceDiscovery instances, CircuitBreakerRegistry breakers, QuotaFactory quotas) {
         this.hasShares = quotas.hasShares();
         this.instances = instances;
         this.breakers = breakers;

@@ -39,11 +39,11 @@ public class ServiceClient {
     private final StringDecoder lineDecoder = StringDecoder.allMimeTypes(List.of("\n"), true);
     private final LoadBalancer instances;
     private final HttpClient http;
-    private final ServiceTimeouts timeouts;
+    private final ServiceTimeoutPolicy timeouts;
     private final ServiceKeys keys;
 
     ServiceClient(
-            LoadBalancer instances, HttpClient http, ServiceTimeouts timeouts, ServiceKeys keys) {
+            LoadBalancer instances, HttpClient http, ServiceTimeoutPolicy timeouts, ServiceKeys keys) {
         this.instances = instances;
         this.http = http;
         this.timeouts = timeouts;

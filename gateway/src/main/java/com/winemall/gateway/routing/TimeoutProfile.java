@@ -49,7 +49,7 @@ public enum TimeoutProfile {
         this.timeout = timeout;
     }
 
-    /// The response timeout. Read it through [ServiceTimeouts].
+    /// The response timeout. Read it through [ServiceTimeoutPolicy].
     public Duration timeout() {
         return timeout;
     }

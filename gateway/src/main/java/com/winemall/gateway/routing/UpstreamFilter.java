@@ -21,11 +21,11 @@ import reactor.core.publisher.Mono;
 @Component
 class UpstreamFilter implements GlobalFilter, Ordered {
 
-    private final RequestQueues queues;
+    private final ServiceBulkhead queues;
     private final LoadBalancer instances;
-    private final ServiceTimeouts timeouts;
+    private final ServiceTimeoutPolicy timeouts;
 
-    UpstreamFilter(RequestQueues queues, LoadBalancer instances, ServiceTimeouts timeouts) {
+    UpstreamFilter(ServiceBulkhead queues, LoadBalancer instances, ServiceTimeoutPolicy timeouts) {
         this.queues = queues;
         this.instances = instances;
         this.timeouts = timeouts;

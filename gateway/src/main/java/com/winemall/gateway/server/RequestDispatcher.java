@@ -27,14 +27,14 @@ class RequestDispatcher implements NettyRouteProvider {
 
     private final RequestFilter.Chain chain;
     private final List<DirectRoute> directRoutes;
-    private final RequestTracing tracing;
+    private final RequestTracingFilter tracing;
     private final ProblemWriter problems;
     private final Supplier<HttpHandler> spring;
 
     RequestDispatcher(
             List<RequestFilter> filters,
             List<DirectRoute> directRoutes,
-            RequestTracing tracing,
+            RequestTracingFilter tracing,
             ProblemWriter problems,
             ObjectProvider<HttpHandler> spring) {
         this.chain = chainOf(filters, this::serve);
@@ -88,7 +88,7 @@ class RequestDispatcher implements NettyRouteProvider {
                                         : Mono.empty()))
                 .doFinally(_ -> {
                     if (!exchange.isPassedOn() && !exchange.isWithSpring()) {
-                        var name = route == null ? RequestTracing.NO_ROUTE : route.name();
+                        var name = route == null ? RequestTracingFilter.NO_ROUTE : route.name();
                         var status = HttpStatusCode.valueOf(response.status().code());
                         tracing.record(exchange.method(), name, status, start);
                     }
@@ -113,7 +113,7 @@ class RequestDispatcher implements NettyRouteProvider {
                     : exchange.unavailable();
         }
         log.atError()
-                .addKeyValue("traceId", exchange.responseHeaders().getFirst(RequestTracing.HEADER))
+                .addKeyValue("traceId", exchange.responseHeaders().getFirst(RequestTracingFilter.HEADER))
                 .addKeyValue("path", exchange.path())
                 .log("unexpected error", failure);
         return exchange.refuse(GatewayProblem.INTERNAL_ERROR, "The error was logged");

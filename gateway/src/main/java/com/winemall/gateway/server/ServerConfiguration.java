@@ -18,7 +18,7 @@ public class ServerConfiguration {
 
     /// The web server finds a request's client and origin, so all filters and routes see the same.
     @Bean
-    NettyServerCustomizer clientAndOrigin(TrustedProxies proxies, ShopOrigin shop) {
+    NettyServerCustomizer clientAndOrigin(ClientAddressResolver proxies, ShopOrigin shop) {
         return server ->
                 server.forwarded((connection, request) ->
                         shop.apply(proxies.forwarded(connection, request), request));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.QuotaExceededException;
-import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.QuotaFactory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ class BufferedBodyTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Quota quota =
-            new Quotas(new Quotas.Settings(true), new SimpleMeterRegistry()).create("tiny", 12, 8);
+            new QuotaFactory(new QuotaFactory.Settings(true), new SimpleMeterRegistry()).create("tiny", 12, 8);
 
     @Test
     void a_body_holds_its_bytes_until_it_is_closed() {

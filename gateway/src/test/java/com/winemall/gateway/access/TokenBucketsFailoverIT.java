@@ -33,7 +33,7 @@ class TokenBucketsFailoverIT {
                     .withConfiguration(
                             AutoConfigurations.of(
                                     SslAutoConfiguration.class, DataRedisAutoConfiguration.class))
-                    .withUserConfiguration(TokenBuckets.class)
+                    .withUserConfiguration(RedisTokenBucketStore.class)
                     .withBean(RateLimitSettings.class, () -> new RateLimitSettings(LIMITS, LIMITS))
                     .withPropertyValues(
                             "spring.data.redis.connect-timeout=1s", "spring.data.redis.timeout=2s");
@@ -45,7 +45,7 @@ class TokenBucketsFailoverIT {
             gateway.withInitializer(
                             context -> TestPropertyValues.of(valkey.settings()).applyTo(context))
                     .run(context -> {
-                        var buckets = context.getBean(TokenBuckets.class);
+                        var buckets = context.getBean(RedisTokenBucketStore.class);
                         awaitEmpty(buckets, "before");
 
                         long fault = System.nanoTime();
@@ -59,7 +59,7 @@ class TokenBucketsFailoverIT {
         }
     }
 
-    private static void awaitEmpty(TokenBuckets buckets, String client) {
+    private static void awaitEmpty(RedisTokenBucketStore buckets, String client) {
         var limits =
                 List.of(new Limit("a:" + client, ONE_TOKEN), new Limit("p:" + client, ONE_TOKEN));
         await().atMost(RECOVERY_MAX)

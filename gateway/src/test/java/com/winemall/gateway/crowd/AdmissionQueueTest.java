@@ -6,7 +6,7 @@ import com.winemall.gateway.crowd.Admission.Admitted;
 import com.winemall.gateway.crowd.Admission.Full;
 import com.winemall.gateway.crowd.Admission.Waiting;
 import com.winemall.gateway.server.Client;
-import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.QuotaFactory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class AdmissionQueueTest {
 
     private final AdmissionQueue queue =
-            new AdmissionQueue(new Quotas(new Quotas.Settings(true), new SimpleMeterRegistry()));
+            new AdmissionQueue(new QuotaFactory(new QuotaFactory.Settings(true), new SimpleMeterRegistry()));
 
     @BeforeEach
     void useUpTheBurst() {

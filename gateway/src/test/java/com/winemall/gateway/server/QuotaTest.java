@@ -81,7 +81,7 @@ class QuotaTest {
     }
 
     private static Quota quota(boolean shares) {
-        return new Quotas(new Quotas.Settings(shares), new SimpleMeterRegistry())
+        return new QuotaFactory(new QuotaFactory.Settings(shares), new SimpleMeterRegistry())
                 .create("tiny", 4, 3, 2);
     }
 

@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class AuditController implements AuditApi {
 
-    private final AuditQueries queries;
+    private final AuditQueryRunner queries;
     private final ObjectProvider<Invariant> invariants;
     private final ObjectProvider<ComputedInvariant> computedInvariants;
     private final ObjectProvider<Comparison> comparisons;
@@ -35,7 +35,7 @@ class AuditController implements AuditApi {
     private final Clock clock;
 
     AuditController(
-            AuditQueries queries,
+            AuditQueryRunner queries,
             ObjectProvider<Invariant> invariants,
             ObjectProvider<ComputedInvariant> computedInvariants,
             ObjectProvider<Comparison> comparisons,

@@ -14,7 +14,7 @@ import org.springframework.web.service.annotation.PostExchange;
 public interface RepairApi {
 
     @PostExchange("/repairs/previews")
-    List<Repairs.Preview> preview(@Valid @RequestBody NamedFinding finding);
+    List<RepairService.Preview> preview(@Valid @RequestBody NamedFinding finding);
 
     /// Runs the plan that a preview has shown. Responds with 409 if there is no such plan any more.
     @PostExchange("/repairs/runs/{name}/{version}")

@@ -14,16 +14,16 @@ import org.springframework.web.bind.annotation.RestController;
 class RepairController implements RepairApi {
 
     private final ObjectProvider<Resync> resyncs;
-    private final Repairs repairs;
+    private final RepairService repairs;
 
-    RepairController(ObjectProvider<Resync> resyncs, Repairs repairs) {
+    RepairController(ObjectProvider<Resync> resyncs, RepairService repairs) {
         this.resyncs = resyncs;
         this.repairs = repairs;
     }
 
     @RolesAllowed("ADMIN")
     @Override
-    public List<Repairs.Preview> preview(NamedFinding finding) {
+    public List<RepairService.Preview> preview(NamedFinding finding) {
 
         return repairs.preview(request(finding));
     }
@@ -34,7 +34,7 @@ class RepairController implements RepairApi {
     public void run(String name, String version, NamedFinding finding) {
 
         if (!repairs.run(request(finding), name, version)) {
-            throw Repairs.outdated();
+            throw RepairService.outdated();
         }
     }
 

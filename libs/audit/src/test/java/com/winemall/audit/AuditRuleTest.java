@@ -46,7 +46,7 @@ class AuditRuleTest {
         var beans = new StaticListableBeanFactory();
         Stream.of(RepairKind.values())
                 .forEach(it -> beans.addBean(it.name(), new AlwaysPossible(it)));
-        var repairs = new Repairs(beans.getBeanProvider(Repair.class));
+        var repairs = new RepairService(beans.getBeanProvider(Repair.class));
 
         var offered =
                 repairs.preview(
@@ -57,7 +57,7 @@ class AuditRuleTest {
                                 "Bearer token"));
 
         assertThat(offered)
-                .extracting(Repairs.Preview::name)
+                .extracting(RepairService.Preview::name)
                 .containsExactlyInAnyOrder("PUBLISH_OUTCOME", "RESYNC");
     }
 

@@ -2,12 +2,12 @@ package com.winemall.firstcome;
 
 import com.winemall.firstcome.admission.AccountDeletionJob;
 import com.winemall.firstcome.admission.AdmissionService;
-import com.winemall.firstcome.admission.Admissions;
-import com.winemall.firstcome.admission.DirtyPools;
+import com.winemall.firstcome.admission.AdmissionSettlementService;
+import com.winemall.firstcome.admission.DirtyPoolQueue;
 import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.admission.WaitlistGauge;
-import com.winemall.firstcome.batches.EntryBatches;
+import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.FirstComeSettings;
 import com.winemall.firstcome.pool.PoolOwner;
@@ -16,15 +16,15 @@ import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.proof.AdmissionLog;
-import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.firstcome.proof.AdmissionReceiptSigner;
 import com.winemall.firstcome.redis.PoolScriptClient;
-import com.winemall.firstcome.redis.Watermarks;
+import com.winemall.firstcome.redis.WatermarkTracker;
 import com.winemall.firstcome.upkeep.ConsistencyMonitor;
-import com.winemall.firstcome.upkeep.LostAdmissions;
-import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.AdmissionRecoveryService;
+import com.winemall.firstcome.upkeep.PoolAuditor;
 import com.winemall.firstcome.upkeep.PoolReconciler;
 import com.winemall.firstcome.upkeep.PoolRepair;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.firstcome.upkeep.PoolReconciliationJob;
 import com.winemall.redis.FailoverRedisClient;
 import com.winemall.redis.RedisConfiguration;
@@ -48,29 +48,29 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(FirstComeSettings.class)
 @Import({
     AdmissionLog.class,
-    AdmissionReceipts.class,
+    AdmissionReceiptSigner.class,
     AdmissionService.class,
-    Admissions.class,
+    AdmissionSettlementService.class,
     ConsistencyMonitor.class,
     AccountDeletionJob.class,
-    DirtyPools.class,
-    EntryBatches.class,
+    DirtyPoolQueue.class,
+    EntryBatchHandler.class,
     EntryWriter.class,
     JdbcAdmissionRepository.class,
     JdbcPoolRepository.class,
-    LostAdmissions.class,
+    AdmissionRecoveryService.class,
     LotRepository.class,
     LotteryRepository.class,
-    PoolAudits.class,
+    PoolAuditor.class,
     PoolReconciler.class,
     PoolRepair.class,
     PoolScriptClient.class,
-    Pools.class,
+    PoolService.class,
     WaitlistGauge.class,
     PoolReconciliationJob.class,
     RedisConfiguration.class,
     StatisticsRecorder.class,
-    Watermarks.class
+    WatermarkTracker.class
 })
 public class FirstComeAutoConfiguration {
 

@@ -6,11 +6,11 @@ import static com.winemall.firstcome.TestPools.withWaitlist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.firstcome.admission.AdmissionService;
-import com.winemall.firstcome.admission.Admissions;
+import com.winemall.firstcome.admission.AdmissionSettlementService;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
-import com.winemall.firstcome.upkeep.PoolAudits;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolAuditor;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.test.AddedColumns;
 import com.winemall.test.ServiceTest;
 import java.util.List;
@@ -30,17 +30,17 @@ class AddedColumnsIT {
 
     private final DataSource database;
     private final AdmissionService service;
-    private final Admissions admissions;
-    private final Pools pools;
-    private final PoolAudits audits;
+    private final AdmissionSettlementService admissions;
+    private final PoolService pools;
+    private final PoolAuditor audits;
     private final TransactionOperations transaction;
 
     AddedColumnsIT(
             DataSource database,
             AdmissionService service,
-            Admissions admissions,
-            Pools pools,
-            PoolAudits audits,
+            AdmissionSettlementService admissions,
+            PoolService pools,
+            PoolAuditor audits,
             TransactionOperations transaction) {
         this.database = database;
         this.service = service;

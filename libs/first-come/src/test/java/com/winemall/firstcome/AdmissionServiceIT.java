@@ -18,8 +18,8 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.firstcome.admission.AccountDeletionJob;
 import com.winemall.firstcome.admission.AdmissionService;
-import com.winemall.firstcome.admission.Admissions;
-import com.winemall.firstcome.admission.DirtyPools;
+import com.winemall.firstcome.admission.AdmissionSettlementService;
+import com.winemall.firstcome.admission.DirtyPoolQueue;
 import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionAttempt;
@@ -39,15 +39,15 @@ import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.proof.AdmissionLog;
-import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.firstcome.proof.AdmissionReceiptSigner;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.RedisPool;
-import com.winemall.firstcome.redis.Watermarks;
-import com.winemall.firstcome.redis.Watermarks.Watermark;
+import com.winemall.firstcome.redis.WatermarkTracker;
+import com.winemall.firstcome.redis.WatermarkTracker.Watermark;
 import com.winemall.firstcome.upkeep.ConsistencyMonitor;
-import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.PoolAuditor;
 import com.winemall.firstcome.upkeep.PoolReconciler;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.firstcome.upkeep.PoolReconciliationJob;
 import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.ServiceTest;
@@ -100,13 +100,13 @@ class AdmissionServiceIT {
 
     @Autowired private HousekeepingJob housekeeping;
     @Autowired private JdbcAdmissionRepository stored;
-    @Autowired private Watermarks watermarks;
+    @Autowired private WatermarkTracker watermarks;
     private final AdmissionService service;
-    private final Pools pools;
-    private final Admissions admissions;
-    private final PoolAudits audits;
+    private final PoolService pools;
+    private final AdmissionSettlementService admissions;
+    private final PoolAuditor audits;
     private final StatisticsRecorder statistics;
-    private final AdmissionReceipts receipts;
+    private final AdmissionReceiptSigner receipts;
     private final AdmissionLog log;
     private final TestShop.Owner owner;
     private final StringRedisTemplate redis;
@@ -122,11 +122,11 @@ class AdmissionServiceIT {
 
     AdmissionServiceIT(
             AdmissionService service,
-            Pools pools,
-            Admissions admissions,
-            PoolAudits audits,
+            PoolService pools,
+            AdmissionSettlementService admissions,
+            PoolAuditor audits,
             StatisticsRecorder statistics,
-            AdmissionReceipts receipts,
+            AdmissionReceiptSigner receipts,
             AdmissionLog log,
             TestShop.Owner owner,
             StringRedisTemplate redis,
@@ -1158,7 +1158,7 @@ class AdmissionServiceIT {
                     TestClock.RUNNING.advance(ConsistencyMonitor.AUDIT_INTERVAL);
                     return pools.find(pool).orElseThrow().state() == PoolState.PAUSED;
                 });
-        assertThat(pools.find(pool).orElseThrow().pauseReason()).isEqualTo(PoolAudits.DRIFT);
+        assertThat(pools.find(pool).orElseThrow().pauseReason()).isEqualTo(PoolAuditor.DRIFT);
         assertThat(audits.audit(pool).orElseThrow().drift()).isEqualTo(2);
         assertThat(meters.get("winemall.pool.drift").gauge().value()).isEqualTo(2);
         // Redis learns of it after the database.
@@ -1194,7 +1194,7 @@ class AdmissionServiceIT {
         clock.advance(ConsistencyMonitor.AUDIT_INTERVAL);
         compare.run();
 
-        assertThat(pools.find(pool).orElseThrow().pauseReason()).isEqualTo(PoolAudits.DRIFT);
+        assertThat(pools.find(pool).orElseThrow().pauseReason()).isEqualTo(PoolAuditor.DRIFT);
         changeFirstQuantity(pool, 1);
         compare.run();
         assertNoDrift(pool);
@@ -1216,7 +1216,7 @@ class AdmissionServiceIT {
                 };
         var worker =
                 new PoolReconciliationJob(
-                        new DirtyPools(),
+                        new DirtyPoolQueue(),
                         rows,
                         stored,
                         scripts,

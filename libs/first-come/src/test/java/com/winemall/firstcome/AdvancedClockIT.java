@@ -16,9 +16,9 @@ import com.winemall.firstcome.pool.PoolStatistics.Second;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
-import com.winemall.firstcome.redis.Watermarks;
-import com.winemall.firstcome.redis.Watermarks.Watermark;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.redis.WatermarkTracker;
+import com.winemall.firstcome.redis.WatermarkTracker.Watermark;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import java.time.Duration;
@@ -40,9 +40,9 @@ class AdvancedClockIT {
     @Autowired private TestClock clock;
     @Autowired private AdmissionService service;
     @Autowired private JdbcAdmissionRepository stored;
-    @Autowired private Pools pools;
+    @Autowired private PoolService pools;
     @Autowired private PoolScriptClient scripts;
-    @Autowired private Watermarks watermarks;
+    @Autowired private WatermarkTracker watermarks;
     @Autowired private StatisticsRecorder statistics;
 
     private final UUID pool = UUID.randomUUID();
@@ -74,12 +74,12 @@ class AdvancedClockIT {
         clock.advanceTo(opening.minus(WINDOW));
         enter(early);
         var watermark = new Watermark(UUID.randomUUID(), clock.instant());
-        watermarks.report(watermark, Watermarks.LEASE);
+        watermarks.report(watermark, WatermarkTracker.LEASE);
         assertThat(watermarks.earliest()).isEqualTo(watermark.at());
 
         clock.advanceTo(opening);
 
-        await().atMost(Watermarks.LEASE.dividedBy(2)).until(() -> watermarks.earliest() == null);
+        await().atMost(WatermarkTracker.LEASE.dividedBy(2)).until(() -> watermarks.earliest() == null);
         assertThat(awaitWinners()).extracting(Admission::person).containsExactly(early);
     }
 

@@ -11,8 +11,8 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
-import com.winemall.firstcome.upkeep.PoolAudits;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolAuditor;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.test.ServiceTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,9 +40,9 @@ class DeadWriterIT {
     private static final int UNITS = 200;
 
     private final AdmissionService service;
-    private final Pools pools;
+    private final PoolService pools;
     private final JdbcAdmissionRepository admissions;
-    private final PoolAudits audits;
+    private final PoolAuditor audits;
     private final JdbcClient jdbc;
     private final Environment environment;
 
@@ -50,9 +50,9 @@ class DeadWriterIT {
 
     DeadWriterIT(
             AdmissionService service,
-            Pools pools,
+            PoolService pools,
             JdbcAdmissionRepository admissions,
-            PoolAudits audits,
+            PoolAuditor audits,
             JdbcClient jdbc,
             Environment environment) {
         this.service = service;

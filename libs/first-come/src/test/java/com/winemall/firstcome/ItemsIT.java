@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.firstcome.admission.AdmissionService;
-import com.winemall.firstcome.admission.Admissions;
+import com.winemall.firstcome.admission.AdmissionSettlementService;
 import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.pool.Admission;
@@ -25,11 +25,11 @@ import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
-import com.winemall.firstcome.redis.Watermarks;
-import com.winemall.firstcome.redis.Watermarks.Watermark;
-import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.redis.WatermarkTracker;
+import com.winemall.firstcome.redis.WatermarkTracker.Watermark;
+import com.winemall.firstcome.upkeep.PoolAuditor;
 import com.winemall.firstcome.upkeep.PoolReconciler;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import java.time.Duration;
@@ -55,10 +55,10 @@ class ItemsIT {
     private static final boolean WHAT_IS_LEFT = true;
 
     @Autowired private AdmissionService service;
-    @Autowired private Admissions admissions;
+    @Autowired private AdmissionSettlementService admissions;
     @Autowired private JdbcAdmissionRepository stored;
-    @Autowired private Pools pools;
-    @Autowired private PoolAudits audits;
+    @Autowired private PoolService pools;
+    @Autowired private PoolAuditor audits;
     @Autowired private PoolScriptClient scripts;
     @Autowired private PoolReconciler reconciler;
     @Autowired private EntryWriter writer;
@@ -236,7 +236,7 @@ class ItemsIT {
 
     @Test
     void lots_for_several_items_survive_a_rebuild_and_get_only_the_units_of_their_wave(
-            @Autowired Watermarks watermarks) {
+            @Autowired WatermarkTracker watermarks) {
         // The opening has passed, but the draw waits for a gateway that holds earlier entries.
         opensAt = TestClock.now().minusSeconds(1);
         arrivedAt = opensAt.minusSeconds(2);

@@ -14,8 +14,8 @@ import com.winemall.embedded.RedisServer;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.firstcome.upkeep.PoolAudits;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolAuditor;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import java.nio.file.Path;
@@ -43,11 +43,11 @@ class RedisRestartIT {
     private static RedisServer server;
 
     private final AdmissionService service;
-    private final Pools pools;
-    private final PoolAudits audits;
+    private final PoolService pools;
+    private final PoolAuditor audits;
     private final JdbcClient jdbc;
 
-    RedisRestartIT(AdmissionService service, Pools pools, PoolAudits audits, JdbcClient jdbc) {
+    RedisRestartIT(AdmissionService service, PoolService pools, PoolAuditor audits, JdbcClient jdbc) {
         this.service = service;
         this.pools = pools;
         this.audits = audits;

@@ -14,10 +14,10 @@ import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.redis.PoolKeys;
-import com.winemall.firstcome.redis.Watermarks;
-import com.winemall.firstcome.redis.Watermarks.Watermark;
-import com.winemall.firstcome.upkeep.PoolAudits;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.redis.WatermarkTracker;
+import com.winemall.firstcome.redis.WatermarkTracker.Watermark;
+import com.winemall.firstcome.upkeep.PoolAuditor;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.redis.FailoverRedisClient;
 import com.winemall.starter.Outage;
 import com.winemall.test.ReplicatedValkey;
@@ -147,10 +147,10 @@ class ValkeyFailoverIT {
 
         @Autowired private AdmissionService service;
         @Autowired private JdbcAdmissionRepository admissions;
-        @Autowired private Pools pools;
-        @Autowired private PoolAudits audits;
+        @Autowired private PoolService pools;
+        @Autowired private PoolAuditor audits;
         @Autowired private LotteryRepository lotteries;
-        @Autowired private Watermarks watermarks;
+        @Autowired private WatermarkTracker watermarks;
         @Autowired private FailoverRedisClient redis;
 
         final UUID pool = UUID.randomUUID();

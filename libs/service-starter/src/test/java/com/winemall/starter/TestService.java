@@ -20,7 +20,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.test.RunningClock;
 import com.winemall.tokens.Role;
 import jakarta.annotation.security.PermitAll;
@@ -153,14 +153,14 @@ class TestService {
     @RestController
     static class Requests {
 
-        private final Idempotency idempotency;
+        private final IdempotencyService idempotency;
         private final JdbcClient jdbc;
         private final Outbox outbox;
         private final TransactionOperations transaction;
         private final TopicNames names;
 
         Requests(
-                Idempotency idempotency,
+                IdempotencyService idempotency,
                 JdbcClient jdbc,
                 Outbox outbox,
                 TransactionOperations transaction,

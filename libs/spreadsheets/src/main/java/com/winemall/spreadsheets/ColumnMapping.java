@@ -11,7 +11,7 @@ public final class ColumnMapping {
 
     private ColumnMapping() {}
 
-    /// Reads a file as [ColumnChoices#read] does when no choice is remembered.
+    /// Reads a file as [ColumnChoiceService#read] does when no choice is remembered.
     public static MappedFile read(
             ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return map(layout, rows, choice, Map.of()).checked();
@@ -23,7 +23,7 @@ public final class ColumnMapping {
             List<SpreadsheetReader.Row> rows,
             ColumnChoice choice,
             Map<String, String> remembered) {
-        var guesses = new ColumnGuesses(layout);
+        var guesses = new ColumnGuesser(layout);
         var titles =
                 choice.titleRow() != null
                         ? row(rows, choice.titleRow())

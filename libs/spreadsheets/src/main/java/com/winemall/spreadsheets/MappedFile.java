@@ -164,7 +164,7 @@ public final class MappedFile {
         public List<String> all(String field) {
             var titled =
                     titledColumns.computeIfAbsent(
-                            field, _ -> new ColumnGuesses(layout).titledAs(field, sheet));
+                            field, _ -> new ColumnGuesser(layout).titledAs(field, sheet));
             return Stream.concat(Stream.of(get(field)), titled.stream().map(cells::cell))
                     .filter(it -> !it.isEmpty())
                     .distinct()

@@ -1,6 +1,6 @@
 package com.winemall.spreadsheets;
 
-import com.winemall.starter.web.BodyLimit;
+import com.winemall.starter.web.BodyLimitFilter;
 import com.winemall.starter.web.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.poifs.filesystem.FileMagic;
 
 /// The single parser for files that staff upload (ADR 63). It returns the cells as texts, and
-/// [ColumnChoices] says which column is which field.
+/// [ColumnChoiceService] says which column is which field.
 ///
 /// The format is detected from the content, never from a name or a media type:
 ///
@@ -60,7 +60,7 @@ public final class SpreadsheetReader {
 
     private static byte[] decompressed(byte[] file) {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(file))) {
-            var content = in.readNBytes(BodyLimit.FILE_BYTES_MAX);
+            var content = in.readNBytes(BodyLimitFilter.FILE_BYTES_MAX);
             if (in.read() >= 0) {
                 throw SpreadsheetFault.TOO_LARGE.problem();
             }

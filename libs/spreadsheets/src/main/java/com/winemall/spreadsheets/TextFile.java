@@ -37,7 +37,7 @@ final class TextFile {
     private TextFile() {}
 
     static List<SpreadsheetReader.Row> read(byte[] file) throws IOException {
-        var encoding = Encodings.of(file);
+        var encoding = EncodingDetector.of(file);
         var start = new String(file, 0, Math.min(file.length, SAMPLE_BYTES), encoding);
         var sample = start.replace("\uFEFF", "");
         if (MARKUP.matcher(sample).lookingAt()) {
@@ -63,7 +63,7 @@ final class TextFile {
     }
 
     private static List<SpreadsheetReader.Row> rows(Reader text, char separator) {
-        var cells = new Cells();
+        var cells = new CellCollector();
         int row = 0;
         try (var lines =
                 CSV.readerFor(String[].class)

@@ -31,7 +31,7 @@ final class XlsFile implements HSSFListener {
     /// size.
     private static final int BYTES_MAX = 8 * 1024 * 1024;
 
-    private final Cells cells = new Cells();
+    private final CellCollector cells = new CellCollector();
     private final FormatTrackingHSSFListener formats =
             new FormatTrackingHSSFListener(this, Locale.ROOT);
     private SSTRecord sharedTexts = new SSTRecord();

@@ -67,7 +67,7 @@ final class XlsxFile {
         parts.bytesMax = TEXT_BYTES_MAX;
         var texts = new ReadOnlySharedStringsTable(workbook, false);
         parts.bytesMax = SHEET_BYTES_MAX;
-        var cells = new Cells();
+        var cells = new CellCollector();
         while (cells.isEmpty() && sheets.hasNext()) {
             try (var sheet = sheets.next()) {
                 var parser = XMLHelper.newXMLReader();
@@ -109,12 +109,12 @@ final class XlsxFile {
         }
     }
 
-    /// POI collects the text of a cell before [Cells] can count it, so it is counted here, too.
+    /// POI collects the text of a cell before [CellCollector] can count it, so it is counted here, too.
     private static final class LimitedSheet extends XSSFSheetXMLHandler {
 
         private long characters;
 
-        LimitedSheet(Styles styles, SharedStrings texts, Cells cells, Numbers numbers) {
+        LimitedSheet(Styles styles, SharedStrings texts, CellCollector cells, Numbers numbers) {
             super(styles, texts, new Contents(cells), numbers, false);
         }
 
@@ -133,11 +133,11 @@ final class XlsxFile {
         /// POI puts this before an error such as `#N/A`.
         private static final String ERROR = "ERROR:#";
 
-        private final Cells cells;
+        private final CellCollector cells;
         private int row;
         private int column;
 
-        Contents(Cells cells) {
+        Contents(CellCollector cells) {
             this.cells = cells;
         }
 

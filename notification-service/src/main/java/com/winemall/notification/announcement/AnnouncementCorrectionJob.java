@@ -6,7 +6,7 @@ import com.winemall.notification.announcement.AnnouncedSaleRepository.Told;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.lookup.LookupClient;
-import com.winemall.notification.lookup.SaleContents;
+import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLockRepository;
@@ -88,11 +88,11 @@ public class AnnouncementCorrectionJob {
     }
 
     private Optional<NoticeMail.Announcement> correction(SaleLookup sale) {
-        var wines = SaleContents.shown(sale, lookups);
+        var wines = SaleContentFactory.shown(sale, lookups);
         if (wines.isEmpty()) {
             return Optional.empty();
         }
-        var times = AnnouncementContents.announced(sale);
+        var times = AnnouncementContentFactory.announced(sale);
         return Optional.of(
                 new NoticeMail.Announcement(
                         TEXTS.inAllLanguages("moved.subject", times.titleWith(wines)),

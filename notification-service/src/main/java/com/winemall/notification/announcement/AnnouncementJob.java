@@ -47,7 +47,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
     private final JdbcClient jdbc;
     private final AnnouncementRepository announcements;
     private final AnnouncedSaleRepository announced;
-    private final AnnouncementContents contents;
+    private final AnnouncementContentFactory contents;
     private final AudienceRepository audience;
     private final MailRepository mails;
     private final UnsentMailRepository unsentMails;
@@ -60,7 +60,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
             JdbcClient jdbc,
             AnnouncementRepository announcements,
             AnnouncedSaleRepository announced,
-            AnnouncementContents contents,
+            AnnouncementContentFactory contents,
             AudienceRepository audience,
             MailRepository mails,
             UnsentMailRepository unsentMails,

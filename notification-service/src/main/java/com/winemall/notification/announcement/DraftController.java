@@ -5,7 +5,7 @@ import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.template.MailTexts;
+import com.winemall.notification.template.MailPreviewRenderer;
 import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.IdGenerator;
@@ -15,7 +15,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -57,20 +57,20 @@ import org.springframework.web.bind.annotation.RestController;
 class DraftController {
 
     private final AnnouncementRepository announcements;
-    private final AnnouncementContents contents;
-    private final MailTexts texts;
+    private final AnnouncementContentFactory contents;
+    private final MailPreviewRenderer texts;
     private final MailRepository mails;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
     private final TransactionOperations transaction;
     private final IdGenerator ids;
     private final ShopUrl url;
 
     DraftController(
             AnnouncementRepository announcements,
-            AnnouncementContents contents,
-            MailTexts texts,
+            AnnouncementContentFactory contents,
+            MailPreviewRenderer texts,
             MailRepository mails,
-            Idempotency idempotency,
+            IdempotencyService idempotency,
             TransactionOperations transaction,
             IdGenerator ids,
             ShopUrl url) {
@@ -188,7 +188,7 @@ class DraftController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @GetMapping("/{id}/preview")
-    MailTexts.MailPreview preview(
+    MailPreviewRenderer.MailPreview preview(
             @PathVariable UUID id,
             @RequestParam @Schema(allowableValues = {"KO", "EN"}) String language) {
         return texts.preview(content(id), RequestedLanguage.of(language));

@@ -42,16 +42,16 @@ class SendingController {
     private static final Duration AHEAD_MAX = Duration.ofDays(366);
 
     private final AnnouncementRepository announcements;
-    private final AnnouncementContents contents;
-    private final SendingEstimates estimates;
+    private final AnnouncementContentFactory contents;
+    private final SendTimeEstimator estimates;
     private final CurrentSettings shop;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     SendingController(
             AnnouncementRepository announcements,
-            AnnouncementContents contents,
-            SendingEstimates estimates,
+            AnnouncementContentFactory contents,
+            SendTimeEstimator estimates,
             CurrentSettings shop,
             TransactionOperations transaction,
             Clock clock) {
@@ -76,7 +76,7 @@ class SendingController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @GetMapping("/estimate")
-    SendingEstimates.Estimate estimate(
+    SendTimeEstimator.Estimate estimate(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable Instant sendAt) {
         var announcement = found(id);
         return estimates.of(

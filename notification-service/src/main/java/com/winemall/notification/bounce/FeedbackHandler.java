@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.sending.Bounces;
+import com.winemall.notification.sending.BounceListener;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
@@ -24,7 +24,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// for as long as the messages are accepted, so that a replayed message cannot bring back a lifted
 /// suppression.
 @Component
-class FeedbackHandler implements Bounces, RetentionPolicyProvider {
+class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(FeedbackHandler.class);
 
@@ -126,7 +126,7 @@ class FeedbackHandler implements Bounces, RetentionPolicyProvider {
                 RetentionPolicy.forTable(
                         "sns_message",
                         "received_at < :before",
-                        SnsMessages.AGE_MAX.multipliedBy(2)));
+                        SnsMessageVerifier.AGE_MAX.multipliedBy(2)));
     }
 
     private Counter counter(MailFeedback.Kind kind) {

@@ -27,11 +27,11 @@ class SesNotificationController {
 
     private static final Logger log = LoggerFactory.getLogger(SesNotificationController.class);
 
-    private final SnsMessages messages;
+    private final SnsMessageVerifier messages;
     private final FeedbackHandler handler;
     private final JsonMapper json = JsonMapper.builder().build();
 
-    SesNotificationController(SnsMessages messages, FeedbackHandler handler) {
+    SesNotificationController(SnsMessageVerifier messages, FeedbackHandler handler) {
         this.messages = messages;
         this.handler = handler;
     }

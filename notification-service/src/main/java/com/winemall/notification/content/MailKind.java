@@ -94,7 +94,7 @@ public enum MailKind {
                     ALLOCATION_REMINDER,
                     COUPON_ARRIVED);
 
-    /// The kinds that `MailQuotas` never withholds. They follow from a payment or from a decision
+    /// The kinds that `MailQuotaLimiter` never withholds. They follow from a payment or from a decision
     /// of the merchant, or the law demands them.
     public static final Set<MailKind> ALWAYS_SENT =
             Set.of(

@@ -15,7 +15,7 @@ import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.mail.MailRecipientRepository;
 import com.winemall.notification.reminder.ReminderRepository;
 import com.winemall.notification.restock.RestockSubscriptionRepository;
-import com.winemall.notification.webhook.CustomerWebhooks;
+import com.winemall.notification.webhook.CustomerWebhookPublisher;
 import com.winemall.starter.database.PersonalDataEraser;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Duration;
@@ -42,7 +42,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     private final MailRecipientRepository recipients;
     private final MailRetention retention;
     private final MailLockRepository locks;
-    private final CustomerWebhooks webhooks;
+    private final CustomerWebhookPublisher webhooks;
 
     CustomerEventListener(
             CustomerRepository customers,
@@ -53,7 +53,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             MailRecipientRepository recipients,
             MailRetention retention,
             MailLockRepository locks,
-            CustomerWebhooks webhooks) {
+            CustomerWebhookPublisher webhooks) {
         super(Topics.USER_EVENTS, "customer");
         this.customers = customers;
         this.subscriptions = subscriptions;

@@ -6,7 +6,7 @@ import com.winemall.notification.content.StaffMail.DeadLetters;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailRepository;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.messaging.deadletter.WaitingLettersApi;
 import jakarta.validation.constraints.NotBlank;
@@ -31,7 +31,7 @@ class DeadLetterDigestJob {
 
     private static final Logger log = LoggerFactory.getLogger(DeadLetterDigestJob.class);
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
     private final MailRepository mails;
     private final DigestSettings settings;
     private final TransactionOperations transaction;
@@ -39,7 +39,7 @@ class DeadLetterDigestJob {
     private final Clock clock;
 
     DeadLetterDigestJob(
-            ServiceClients clients,
+            ServiceClientFactory clients,
             MailRepository mails,
             DigestSettings settings,
             TransactionOperations transaction,

@@ -7,7 +7,7 @@ import com.winemall.notification.mail.MailQueryRepository.MailSummary;
 import com.winemall.notification.mail.MailResendRepository;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailStatus;
-import com.winemall.notification.template.MailTexts;
+import com.winemall.notification.template.MailPreviewRenderer;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
 import com.winemall.starter.web.Caller;
@@ -41,14 +41,14 @@ class NotificationController {
 
     private final MailResendRepository resends;
     private final MailQueryRepository queries;
-    private final MailTexts texts;
+    private final MailPreviewRenderer texts;
     private final MailSettings settings;
     private final CurrentSettings shop;
 
     NotificationController(
             MailResendRepository resends,
             MailQueryRepository queries,
-            MailTexts texts,
+            MailPreviewRenderer texts,
             MailSettings settings,
             CurrentSettings shop) {
         this.resends = resends;

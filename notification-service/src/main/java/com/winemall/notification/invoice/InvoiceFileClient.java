@@ -5,7 +5,7 @@ import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.sending.ClaimedMail;
 import com.winemall.notification.sending.AttachmentClient;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.InvoiceLookupApi;
 import java.util.List;
@@ -28,10 +28,10 @@ class InvoiceFileClient implements AttachmentClient {
 
     private static final long WAIT_MILLIS_MAX = 500;
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
     private final Semaphore calls = new Semaphore(CALLS_MAX);
 
-    InvoiceFileClient(ServiceClients clients) {
+    InvoiceFileClient(ServiceClientFactory clients) {
         this.clients = clients;
     }
 

@@ -11,7 +11,7 @@ import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailLockRepository;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.webhook.InvoiceWebhooks;
+import com.winemall.notification.webhook.InvoiceWebhookPublisher;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -20,11 +20,11 @@ import org.springframework.stereotype.Component;
 class InvoiceListener extends MailListener<InvoiceIssued> {
 
     private final MailRepository mails;
-    private final InvoiceWebhooks webhooks;
+    private final InvoiceWebhookPublisher webhooks;
     private final MailLockRepository locks;
 
     InvoiceListener(
-            MailRepository mails, InvoiceWebhooks webhooks, MailLockRepository locks, MailRetention retention) {
+            MailRepository mails, InvoiceWebhookPublisher webhooks, MailLockRepository locks, MailRetention retention) {
         super(Topics.ORDER_INVOICES, "invoices", retention);
         this.mails = mails;
         this.webhooks = webhooks;

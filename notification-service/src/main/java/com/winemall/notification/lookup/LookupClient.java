@@ -2,7 +2,7 @@ package com.winemall.notification.lookup;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.SaleLookupApi;
@@ -29,9 +29,9 @@ public class LookupClient {
 
     private static final Logger log = LoggerFactory.getLogger(LookupClient.class);
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
-    LookupClient(ServiceClients clients) {
+    LookupClient(ServiceClientFactory clients) {
         this.clients = clients;
     }
 

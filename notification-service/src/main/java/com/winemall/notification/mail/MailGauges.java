@@ -1,7 +1,7 @@
 package com.winemall.notification.mail;
 
 import com.winemall.notification.content.MailKind;
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -17,8 +17,8 @@ class MailGauges {
 
     private final Supplier<Map<MailKind, MailQueryRepository.Waiting>> waiting;
 
-    MailGauges(MailQueryRepository queries, PolledGauges gauges, MeterRegistry meters) {
-        this.waiting = gauges.poll(PolledGauges.INTERVAL, Map.of(), queries::waiting);
+    MailGauges(MailQueryRepository queries, GaugePoller gauges, MeterRegistry meters) {
+        this.waiting = gauges.poll(GaugePoller.INTERVAL, Map.of(), queries::waiting);
         for (var kind : MailKind.values()) {
             Gauge.builder("winemall.mail.waiting", () -> waiting(kind).mails())
                     .tag("kind", kind.name())

@@ -18,8 +18,8 @@ import com.winemall.notification.mail.MailQueryRepository;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.mail.OrderReminderRepository;
-import com.winemall.notification.restock.RestockNotices;
-import com.winemall.notification.webhook.OrderWebhooks;
+import com.winemall.notification.restock.RestockNoticeService;
+import com.winemall.notification.webhook.OrderWebhookPublisher;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.Received;
@@ -43,23 +43,23 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
     /// How long before the payment deadline a customer who has little time to pay is reminded.
     private static final Duration REMINDER_LEAD = Duration.ofMinutes(1);
 
-    private final OrderWebhooks webhooks;
+    private final OrderWebhookPublisher webhooks;
     private final MailRepository mails;
     private final OrderReminderRepository reminders;
     private final WinnerMailReportJob winners;
     private final MailQueryRepository queries;
-    private final RestockNotices notices;
+    private final RestockNoticeService notices;
     private final CurrentSettings shop;
     private final Clock clock;
     private final MailLockRepository locks;
 
     OrderOutcomeListener(
-            OrderWebhooks webhooks,
+            OrderWebhookPublisher webhooks,
             MailRepository mails,
             OrderReminderRepository reminders,
             WinnerMailReportJob winners,
             MailQueryRepository queries,
-            RestockNotices notices,
+            RestockNoticeService notices,
             CurrentSettings shop,
             Clock clock,
             MailRetention retention,
@@ -92,7 +92,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         Map<MailId, OrderId> accepted = new HashMap<>();
         Set<String> settled = new HashSet<>();
         for (var outcome : outcomes) {
-            var content = OutcomeMails.contentOf(outcome, deadlines.get(outcome.orderId()));
+            var content = OutcomeMailFactory.contentOf(outcome, deadlines.get(outcome.orderId()));
             if (content == null) {
                 continue;
             }
@@ -112,7 +112,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
                                 shop.get().zone(),
                                 clock.instant())
                         .map(schedule ->
-                                mail(completed, OutcomeMails.reminderOf(completed), schedule))
+                                mail(completed, OutcomeMailFactory.reminderOf(completed), schedule))
                         .ifPresent(wanted::add);
             } else if (outcome instanceof OrderCanceled canceled
                     && content instanceof OrderMail.OutOfStock) {

@@ -15,7 +15,7 @@ import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.mail.OrderReminderRepository;
-import com.winemall.notification.webhook.OrderWebhooks;
+import com.winemall.notification.webhook.OrderWebhookPublisher;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.Received;
@@ -36,7 +36,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     private static final String SOURCE = "order-service";
 
-    private final OrderWebhooks webhooks;
+    private final OrderWebhookPublisher webhooks;
     private final MailRepository mails;
     private final OrderReminderRepository reminders;
     private final MailSettings settings;
@@ -46,7 +46,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     private final MailLockRepository locks;
 
     OrderProgressListener(
-            OrderWebhooks webhooks,
+            OrderWebhookPublisher webhooks,
             MailRepository mails,
             OrderReminderRepository reminders,
             MailSettings settings,
@@ -143,7 +143,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                                 choice.orderId().toString(),
                                 new Mail.Source(SOURCE, choice.version()),
                                 new Addressee.Customer(choice.customerId()),
-                                OrderMails.reminderOf(choice),
+                                OrderMailFactory.reminderOf(choice),
                                 schedule))
                 .stream();
     }
@@ -195,7 +195,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     }
 
     private Stream<Mail> mails(OrderEvent event) {
-        var forMerchant = OrderMails.forMerchant(event);
+        var forMerchant = OrderMailFactory.forMerchant(event);
         if (forMerchant != null) {
             var address = shop.get().merchant().email();
             // A shop that is being set up has no address of its own yet.
@@ -216,7 +216,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     private Stream<Mail> toCustomer(OrderEvent event, String cause) {
         var progress =
-                Optional.ofNullable(OrderMails.mailOf(event))
+                Optional.ofNullable(OrderMailFactory.mailOf(event))
                         .map(found ->
                                 new Mail(
                                         mails.newId(),
@@ -264,7 +264,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                         : paid.orderId() + "/" + paid.version(),
                 null,
                 new Addressee.Staff(to),
-                OrderMails.newOrder(paid),
+                OrderMailFactory.newOrder(paid),
                 isPickup ? Mail.Schedule.afterCounter(paid.paidAt()) : null);
     }
 
@@ -277,7 +277,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                                 OrderMailCauses.pickupCauseOf(ready),
                                 new Mail.Source(SOURCE, ready.version()),
                                 new Addressee.Customer(ready.customerId()),
-                                OrderMails.reminderOf(ready),
+                                OrderMailFactory.reminderOf(ready),
                                 schedule))
                 .stream();
     }

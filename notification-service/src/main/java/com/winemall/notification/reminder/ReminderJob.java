@@ -5,7 +5,7 @@ import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.NoticeMail.ShownWine;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.lookup.LookupClient;
-import com.winemall.notification.lookup.SaleContents;
+import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLockRepository;
@@ -86,7 +86,7 @@ public class ReminderJob {
     private void remind(SaleLookup release) {
         long interested = reminders.countInterested(release.id(), release.wines());
         var plan = new ReminderPlan(release, settings.timeToSend(interested), clock.instant());
-        List<ShownWine> wines = interested > 0 ? SaleContents.shown(release, lookups) : List.of();
+        List<ShownWine> wines = interested > 0 ? SaleContentFactory.shown(release, lookups) : List.of();
         transaction.executeWithoutResult(_ -> {
             locks.lock(MailLockRepository.Group.RELEASES);
             reminders.watch(release);

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.lookup.SaleContents;
+import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailId;
@@ -113,12 +113,12 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                         wine,
                         opensAt,
                         release.lotteryBefore(opensAt),
-                        SaleContents.limits(release),
+                        SaleContentFactory.limits(release),
                         !now.isBefore(opensAt),
                         wanted.moved(),
                         customer.requested(),
                         wines.stream().filter(it -> !it.equals(wine)).toList(),
-                        SaleContents.offerName(release),
+                        SaleContentFactory.offerName(release),
                         release.entriesUntil());
         return new Mail(
                 id,

@@ -8,7 +8,7 @@ import com.winemall.notification.mail.MailSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.database.jdbc.RecordMapper;
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.ProblemException;
@@ -49,7 +49,7 @@ public class RushGauges implements RetentionPolicyProvider {
             MailSettings mails,
             CurrentSettings shop,
             Clock clock,
-            PolledGauges gauges,
+            GaugePoller gauges,
             MeterRegistry meters) {
         this.jdbc = jdbc;
         this.reminders = reminders;
@@ -59,7 +59,7 @@ public class RushGauges implements RetentionPolicyProvider {
         this.clock = clock;
         Gauge.builder("winemall.rush.releases", () -> expected.releases()).register(meters);
         Gauge.builder("winemall.rush.customers", () -> expected.customers()).register(meters);
-        gauges.refresh(PolledGauges.INTERVAL, this::count);
+        gauges.refresh(GaugePoller.INTERVAL, this::count);
     }
 
     @Scheduled(initialDelay = 30, fixedDelay = 30, timeUnit = TimeUnit.SECONDS)

@@ -24,9 +24,9 @@ class RestockSubscriptionController {
     private static final String PATH = "/api/products/{id}/restock-subscription";
 
     private final RestockSubscriptionRepository subscriptions;
-    private final RestockNotices notices;
+    private final RestockNoticeService notices;
 
-    RestockSubscriptionController(RestockSubscriptionRepository subscriptions, RestockNotices notices) {
+    RestockSubscriptionController(RestockSubscriptionRepository subscriptions, RestockNoticeService notices) {
         this.subscriptions = subscriptions;
         this.notices = notices;
     }

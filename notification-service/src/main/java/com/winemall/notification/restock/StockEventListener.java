@@ -9,9 +9,9 @@ import org.springframework.stereotype.Component;
 @Component
 class StockEventListener extends BatchListener<ProductEvent> {
 
-    private final RestockNotices notices;
+    private final RestockNoticeService notices;
 
-    StockEventListener(RestockNotices notices) {
+    StockEventListener(RestockNoticeService notices) {
         super(Topics.PRODUCT_EVENTS, "restock");
         this.notices = notices;
     }

@@ -2,8 +2,8 @@ package com.winemall.notification.restock;
 
 import com.samskivert.mustache.Mustache;
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.template.UnsubscribeLinks;
-import com.winemall.notification.template.UnsubscribeLinks.Subscription;
+import com.winemall.notification.template.UnsubscribeLinkService;
+import com.winemall.notification.template.UnsubscribeLinkService.Subscription;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Messages;
 import com.winemall.starter.web.ProblemCodes;
@@ -46,14 +46,14 @@ class UnsubscribeController {
     private static final String ONLY_STYLES = "default-src 'none'; style-src 'unsafe-inline'";
 
     private final CurrentSettings settings;
-    private final UnsubscribeLinks links;
-    private final RestockNotices notices;
+    private final UnsubscribeLinkService links;
+    private final RestockNoticeService notices;
     private final RestockSubscriptionRepository subscriptions;
 
     UnsubscribeController(
             CurrentSettings settings,
-            UnsubscribeLinks links,
-            RestockNotices notices,
+            UnsubscribeLinkService links,
+            RestockNoticeService notices,
             RestockSubscriptionRepository subscriptions) {
         this.settings = settings;
         this.links = links;

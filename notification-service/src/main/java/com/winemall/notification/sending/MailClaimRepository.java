@@ -55,7 +55,7 @@ class MailClaimRepository implements RetentionPolicyProvider {
     private final MailSettings settings;
     private final CurrentSettings shop;
     private final SendRateLimit pace;
-    private final MailQuotas quotas;
+    private final MailQuotaLimiter quotas;
     private final Clock clock;
 
     MailClaimRepository(JdbcClient jdbc, MailSettings settings, CurrentSettings shop, Clock clock) {
@@ -63,7 +63,7 @@ class MailClaimRepository implements RetentionPolicyProvider {
         this.settings = settings;
         this.shop = shop;
         this.pace = new SendRateLimit(settings.perSecond(), SLOTS_AHEAD);
-        this.quotas = new MailQuotas(jdbc, settings, clock);
+        this.quotas = new MailQuotaLimiter(jdbc, settings, clock);
         this.clock = clock;
     }
 

@@ -44,7 +44,7 @@ class MailDeliveryJob extends LeasedJob<ClaimedMail> {
     private final EmailWriter writer;
     private final AttachmentClient files;
     private final EmailGateway gateway;
-    private final Bounces bounces;
+    private final BounceListener bounces;
     private final GroupCommit<ClaimedMail, Boolean> starts;
     private final GroupCommit<Attempt, Boolean> results;
     private final MailMetrics metrics;
@@ -56,7 +56,7 @@ class MailDeliveryJob extends LeasedJob<ClaimedMail> {
             EmailWriter writer,
             AttachmentClient files,
             EmailGateway gateway,
-            Bounces bounces,
+            BounceListener bounces,
             GroupCommit<ClaimedMail, Boolean> starts,
             GroupCommit<Attempt, Boolean> results,
             MailSettings settings,

@@ -8,7 +8,7 @@ import com.winemall.notification.content.StaffMail.WebhookFailing;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailRepository;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AdministratorLookupApi;
 import com.winemall.starter.jobs.PollingJob;
@@ -34,13 +34,13 @@ public class AdministratorNoticeJob implements PollingJob {
     private static final Logger log = LoggerFactory.getLogger(AdministratorNoticeJob.class);
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
     private final MailRepository mails;
     private final TransactionOperations transaction;
     private final JdbcClient jdbc;
 
     public AdministratorNoticeJob(
-            ServiceClients clients,
+            ServiceClientFactory clients,
             MailRepository mails,
             TransactionOperations transaction,
             JdbcClient jdbc) {

@@ -5,7 +5,7 @@ import com.winemall.notification.provider.Email;
 import com.winemall.notification.sending.ClaimedMail;
 import com.winemall.notification.sending.EmailWriter;
 import com.winemall.settings.ServiceKeys;
-import com.winemall.starter.secret.LinkTokens;
+import com.winemall.starter.secret.LinkTokenCipher;
 import org.springframework.context.annotation.Primary;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,11 +20,11 @@ class LinkOpeningWriter implements EmailWriter {
     private static final String TOKEN = "token";
 
     private final EmailWriter templates;
-    private final LinkTokens tokens;
+    private final LinkTokenCipher tokens;
 
     LinkOpeningWriter(EmailWriter templates, ServiceKeys keys) {
         this.templates = templates;
-        this.tokens = new LinkTokens(keys);
+        this.tokens = new LinkTokenCipher(keys);
     }
 
     @Override

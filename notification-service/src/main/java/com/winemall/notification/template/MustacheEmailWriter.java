@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// Renders mails with Mustache. The variables are the components of the mail's [MailContent] and of
 /// [Context].
 @Component
-class MustacheEmailWriter implements EmailWriter, MailTexts {
+class MustacheEmailWriter implements EmailWriter, MailPreviewRenderer {
 
     /// Components of [MailContent] that only the recipient may know.
     private static final Set<String> SECRETS = Set.of("token", "code");
@@ -49,13 +49,13 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                     "[/\\\\:@]|www|[\\p{L}\\p{N}]\\p{Cf}*[.。]\\p{Cf}*[\\p{L}\\p{N}]",
                     CASE_INSENSITIVE);
 
-    private final Supplier<Function<Language, MailTemplates>> templates;
+    private final Supplier<Function<Language, MailTemplateRenderer>> templates;
     private final JsonMapper json = JsonMapper.builder().build();
     private final URI shop;
     private final CurrentSettings settings;
-    private final UnsubscribeLinks links;
+    private final UnsubscribeLinkService links;
 
-    MustacheEmailWriter(ShopUrl url, CurrentSettings settings, UnsubscribeLinks links) {
+    MustacheEmailWriter(ShopUrl url, CurrentSettings settings, UnsubscribeLinkService links) {
         this.templates = settings.derive(MustacheEmailWriter::compile);
         this.shop = url.base();
         this.settings = settings;
@@ -66,12 +66,12 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         }
     }
 
-    private static Function<Language, MailTemplates> compile(ShopSettings settings) {
-        Map<Language, MailTemplates> compiled = new ConcurrentHashMap<>();
+    private static Function<Language, MailTemplateRenderer> compile(ShopSettings settings) {
+        Map<Language, MailTemplateRenderer> compiled = new ConcurrentHashMap<>();
         return language ->
                 compiled.computeIfAbsent(
                         language,
-                        _ -> new MailTemplates(language, settings.zone(), settings.currency()));
+                        _ -> new MailTemplateRenderer(language, settings.zone(), settings.currency()));
     }
 
     @Override

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.starter.jobs.LeasedJob;
-import com.winemall.starter.secret.WebhookSignatures;
+import com.winemall.starter.secret.WebhookSigner;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -150,7 +150,7 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
         var body = delivery.body().getBytes(UTF_8);
         var signatures =
                 endpoint.secrets().stream()
-                        .map(secret -> WebhookSignatures.sign(secret, id, timestamp, body))
+                        .map(secret -> WebhookSigner.sign(secret, id, timestamp, body))
                         .collect(Collectors.joining(" "));
         var headers =
                 Map.of(

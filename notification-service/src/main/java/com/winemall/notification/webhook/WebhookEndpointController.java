@@ -6,7 +6,7 @@ import com.winemall.notification.content.StaffMail.SecurityNotice;
 import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.secret.WebhookSignatures;
+import com.winemall.starter.secret.WebhookSigner;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -119,7 +119,7 @@ class WebhookEndpointController {
         StepUpRequiredException.check(clock.instant());
         requireAllowed(body.url());
         var id = ids.next();
-        var secret = WebhookSignatures.newSecret();
+        var secret = WebhookSigner.newSecret();
         transaction.executeWithoutResult(_ -> {
             if (!endpoints.add(id, body, secret)) {
                 throw new ProblemException(
@@ -190,7 +190,7 @@ class WebhookEndpointController {
     WebhookSecret replaceSecret(@PathVariable UUID id, Caller caller) {
         StepUpRequiredException.check(clock.instant());
         boolean endsEarlierSecret = find(id).previousSecretUntil() != null;
-        var secret = WebhookSignatures.newSecret();
+        var secret = WebhookSigner.newSecret();
         transaction.executeWithoutResult(_ -> {
             endpoints.replaceSecret(id, secret);
             tellAdministrators(SecurityChange.WEBHOOK_SECRET_REPLACED, id, caller);

@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.notification.content.StaffMail.WebhookFailing;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.database.jdbc.RecordMapper;
-import com.winemall.starter.secret.SealedSecrets;
+import com.winemall.starter.secret.SecretCipher;
 import com.winemall.starter.secret.Secret;
 import java.net.URI;
 import java.sql.ResultSet;
@@ -45,7 +45,7 @@ class WebhookEndpointRepository {
     private static final Duration REMEMBERED = Duration.ofSeconds(1);
 
     private final JdbcClient jdbc;
-    private final SealedSecrets secrets;
+    private final SecretCipher secrets;
     private final Clock clock;
 
     private volatile boolean isAnyActive;
@@ -53,7 +53,7 @@ class WebhookEndpointRepository {
 
     WebhookEndpointRepository(JdbcClient jdbc, ServiceKeys keys, Clock clock) {
         this.jdbc = jdbc;
-        this.secrets = new SealedSecrets("webhook secrets", keys);
+        this.secrets = new SecretCipher("webhook secrets", keys);
         this.clock = clock;
     }
 

@@ -1,6 +1,6 @@
 package com.winemall.notification.webhook;
 
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 @Component
 class WebhookGauges {
 
-    WebhookGauges(JdbcClient jdbc, PolledGauges gauges, MeterRegistry meters) {
+    WebhookGauges(JdbcClient jdbc, GaugePoller gauges, MeterRegistry meters) {
         var failing = gauges.poll(Duration.ofMinutes(1), 0L, () -> countFailing(jdbc));
         Gauge.builder("winemall.webhook.endpoints.failing", failing).register(meters);
     }

@@ -14,7 +14,7 @@ import com.winemall.notification.NotificationTest;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.mail.SomeMails;
-import com.winemall.notification.sending.Bounces;
+import com.winemall.notification.sending.BounceListener;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
@@ -114,7 +114,7 @@ class BounceIT {
     }
 
     @Test
-    void an_address_that_a_mail_server_refused_gets_no_mails(@Autowired Bounces bounces) {
+    void an_address_that_a_mail_server_refused_gets_no_mails(@Autowired BounceListener bounces) {
         isKnown();
         var first = write();
         await().until(() -> status(first).equals("SENT"));

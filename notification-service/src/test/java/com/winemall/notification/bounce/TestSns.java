@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.notification.bounce.SnsMessages.FeedbackSettings;
+import com.winemall.notification.bounce.SnsMessageVerifier.FeedbackSettings;
 import com.winemall.settings.LocalMall;
 import com.winemall.test.TestClock;
 import java.io.IOException;
@@ -241,10 +241,10 @@ public final class TestSns {
 
         @Bean
         @Primary
-        SnsMessages simulatedSnsMessages(FeedbackSettings settings, Clock clock) {
+        SnsMessageVerifier simulatedSnsMessages(FeedbackSettings settings, Clock clock) {
             var localMall = new MockEnvironment();
             localMall.setActiveProfiles(LocalMall.PROFILE);
-            return new SnsMessages(
+            return new SnsMessageVerifier(
                     new FeedbackSettings(settings.topics(), SHARED.uri()), localMall, clock);
         }
     }

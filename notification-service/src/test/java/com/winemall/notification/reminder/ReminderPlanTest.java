@@ -7,7 +7,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.lookup.SaleContents;
+import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.reminder.ReminderPlan.Interested;
 import com.winemall.notification.reminder.ReminderPlan.Written;
@@ -87,12 +87,12 @@ class ReminderPlanTest {
                         plan.mail(
                                         MAIL,
                                         plan.wanted(BOTH, List.of()).getFirst(),
-                                        List.of(SaleContents.shownAt(WINE, 70_000)))
+                                        List.of(SaleContentFactory.shownAt(WINE, 70_000)))
                                 .content())
                 .isEqualTo(
                         new NoticeMail.ReleaseReminder(
                                 RELEASE,
-                                SaleContents.shownAt(WINE, 70_000),
+                                SaleContentFactory.shownAt(WINE, 70_000),
                                 NOON,
                                 minutes(-10),
                                 null,

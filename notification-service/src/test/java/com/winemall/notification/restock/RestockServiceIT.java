@@ -48,7 +48,7 @@ import com.winemall.notification.mail.MailLockRepository;
 import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.mail.UnsentMailRepository;
 import com.winemall.notification.provider.ses.SesServer;
-import com.winemall.notification.restock.RestockNotices.RestockSettings;
+import com.winemall.notification.restock.RestockNoticeService.RestockSettings;
 import com.winemall.notification.sending.MailSending;
 import com.winemall.notification.template.TestLinks;
 import com.winemall.test.TestClock;
@@ -89,7 +89,7 @@ class RestockServiceIT {
     private final JdbcClient jdbc;
     private final MailSending sending;
     private final TransactionOperations transaction;
-    private final RestockNotices notices;
+    private final RestockNoticeService notices;
     private final RestockSubscriptionRepository restockSubscriptions;
     private final MailRepository mails;
 
@@ -102,7 +102,7 @@ class RestockServiceIT {
             @LocalServerPort int port,
             JdbcClient jdbc,
             TransactionOperations transaction,
-            RestockNotices notices,
+            RestockNoticeService notices,
             RestockSubscriptionRepository restockSubscriptions,
             MailRepository mails,
             MailSending sending) {
@@ -317,7 +317,7 @@ class RestockServiceIT {
     void without_the_setting_only_customers_who_ask_get_a_notice(
             @Autowired UnsentMailRepository unsentMails, @Autowired MailLockRepository locks) {
         var askedOnly =
-                new RestockNotices(
+                new RestockNoticeService(
                         restockSubscriptions,
                         mails,
                         unsentMails,

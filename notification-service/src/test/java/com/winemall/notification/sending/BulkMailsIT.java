@@ -170,7 +170,7 @@ class BulkMailsIT {
         var sent = claim(50).stream().map(TestEmails.WRITER::write).toList();
 
         assertThat(sent)
-                .hasSize(MailQuotas.UNCONFIRMED_MAX + 1)
+                .hasSize(MailQuotaLimiter.UNCONFIRMED_MAX + 1)
                 .noneMatch(it -> (it.subject() + it.text() + it.html()).contains("Own Words"))
                 .extracting(Email::kind)
                 .contains(MailKind.ADDRESS_CHANGED, MailKind.ORDER_PAID);

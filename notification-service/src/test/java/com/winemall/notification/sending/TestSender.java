@@ -44,8 +44,8 @@ final class TestSender implements AutoCloseable {
             MailSettings settings) {
         var metrics = new MailMetrics(meters);
         var sweeper = new MailSweepJob(database.recipients, mails, metrics);
-        starts = MailCommits.mailStarts(mails);
-        results = MailCommits.mailResults(mails);
+        starts = MailCommitConfiguration.mailStarts(mails);
+        results = MailCommitConfiguration.mailResults(mails);
         sender =
                 new MailDeliveryJob(
                         mails,

@@ -16,7 +16,7 @@ import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
 import com.winemall.notification.content.NoticeMail.ReleaseReminder;
 import com.winemall.notification.content.NoticeMail.ShownWine;
 import com.winemall.notification.content.OfferMail;
-import com.winemall.notification.lookup.SaleContents;
+import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.mail.SomeMails;
 import com.winemall.notification.mail.TestSettings;
 import com.winemall.notification.provider.Email;
@@ -103,7 +103,7 @@ class AnnouncementMailsTest {
     @Test
     void an_announcement_from_france_names_the_price_per_litre_of_a_case() {
         var wine = new WineLookup(CHABLIS.productId(), CHABLIS.title(), 12_000, 6, 750, true, 5);
-        var mail = announcement(null, SaleContents.shownAt(wine, 9_000));
+        var mail = announcement(null, SaleContentFactory.shownAt(wine, 9_000));
         assertThat(write(mail, Language.ENGLISH).text()).doesNotContain("per litre");
 
         settings =

@@ -11,13 +11,13 @@ public final class TestLinks {
 
     private TestLinks() {}
 
-    public static UnsubscribeLinks of(MailSettings settings) {
-        return new UnsubscribeLinks(settings, TestSettings.SHOP, new MockEnvironment());
+    public static UnsubscribeLinkService of(MailSettings settings) {
+        return new UnsubscribeLinkService(settings, TestSettings.SHOP, new MockEnvironment());
     }
 
     /// Links of a shop with this base URL.
-    public static UnsubscribeLinks at(String shop) {
-        return new UnsubscribeLinks(
+    public static UnsubscribeLinkService at(String shop) {
+        return new UnsubscribeLinkService(
                 TestSettings.with(Map.of()), new ShopUrl(shop), new MockEnvironment());
     }
 }

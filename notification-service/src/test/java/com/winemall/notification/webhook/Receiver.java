@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.starter.secret.WebhookSignatures;
+import com.winemall.starter.secret.WebhookSigner;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -73,7 +73,7 @@ public final class Receiver implements AutoCloseable {
         }
 
         public boolean isSignedWith(String secret, Clock clock) {
-            return new WebhookSignatures("secret", secret, Duration.ofMinutes(1), clock)
+            return new WebhookSigner("secret", secret, Duration.ofMinutes(1), clock)
                     .areValid(headers::getFirst, body.getBytes(UTF_8));
         }
     }

@@ -16,10 +16,10 @@ import com.winemall.notification.webhook.Attempt.Result;
 import com.winemall.notification.webhook.WebhookDelivery.Status;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.clients.api.StockLookupApi.WineStock;
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import com.winemall.starter.messaging.Received;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.secret.WebhookSignatures;
+import com.winemall.starter.secret.WebhookSigner;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
@@ -48,10 +48,10 @@ class WebhooksIT {
     private final MailDatabase database = MailDatabase.empty();
     private final TestClock clock = new TestClock(Instant.parse("2026-03-05T05:00:00Z"));
     private final Receiver receiver = new Receiver();
-    private final Secret secret = WebhookSignatures.newSecret();
+    private final Secret secret = WebhookSigner.newSecret();
     private final WebhookEndpointRepository endpoints = endpointsWith(OLD_KEY);
     private final WebhookDeliveryRepository deliveries = new WebhookDeliveryRepository(database.jdbc, JsonMapper.shared(), clock);
-    private final OrderWebhooks orders = new OrderWebhooks(endpoints, deliveries);
+    private final OrderWebhookPublisher orders = new OrderWebhookPublisher(endpoints, deliveries);
     private final WebhookClient client = new WebhookClient(new WebhookSettings(LOOPBACK, false));
     private final WebhookDeliveryJob sender =
             new WebhookDeliveryJob(
@@ -118,7 +118,7 @@ class WebhooksIT {
                         4_500,
                         "2026-7",
                         clock.instant());
-        var invoices = new InvoiceWebhooks(deliveries);
+        var invoices = new InvoiceWebhookPublisher(deliveries);
 
         invoices.store(List.of(note));
         invoices.store(List.of(note));
@@ -280,7 +280,7 @@ class WebhooksIT {
         add("/", WebhookTopic.CUSTOMERS);
         var left = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, clock.instant());
 
-        new CustomerWebhooks(deliveries).store(List.of(left, left));
+        new CustomerWebhookPublisher(deliveries).store(List.of(left, left));
         send();
 
         assertThat(count(other, null)).isZero();
@@ -294,7 +294,7 @@ class WebhooksIT {
     @Test
     void both_secrets_sign_for_a_day() {
         var id = add("/", WebhookTopic.ORDERS);
-        var next = WebhookSignatures.newSecret();
+        var next = WebhookSigner.newSecret();
         endpoints.replaceSecret(id, next);
 
         for (boolean signsWithOld : List.of(true, false)) {
@@ -453,7 +453,7 @@ class WebhooksIT {
 
     private double failingEndpoints() {
         var meters = new SimpleMeterRegistry();
-        var gauges = new PolledGauges(meters);
+        var gauges = new GaugePoller(meters);
         var timers = new ScheduledTaskRegistrar();
         new WebhookGauges(database.jdbc, gauges, meters);
         gauges.configureTasks(timers);

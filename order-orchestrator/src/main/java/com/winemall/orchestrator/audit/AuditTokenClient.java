@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.settings.InvalidSettingException;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AuditorApi;
 import com.winemall.starter.secret.Secret;
@@ -28,14 +28,14 @@ class AuditTokenClient {
 
     private final Clock clock;
     private final Settings settings;
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
     /// @throws InvalidSettingException if audits are scheduled and the secret is missing or too weak
     AuditTokenClient(
             Clock clock,
             Settings settings,
             AuditSettings audit,
-            ServiceClients clients,
+            ServiceClientFactory clients,
             Environment environment) {
         this.clock = clock;
         if (audit.schedule().isOn()) {

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.AuditApi;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +18,10 @@ final class FactReader {
 
     static final UUID BEFORE_ALL = new UUID(0, 0);
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
     private final Supplier<String> authorization;
 
-    FactReader(ServiceClients clients, Supplier<String> authorization) {
+    FactReader(ServiceClientFactory clients, Supplier<String> authorization) {
         this.clients = clients;
         this.authorization = authorization;
     }

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.Repair;
-import com.winemall.audit.Repairs;
+import com.winemall.audit.RepairService;
 import com.winemall.orchestrator.audit.RepairClient.OfferedRepairs;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -144,7 +144,7 @@ class FindingController {
         var request = request(id, caller, authorization);
         try {
             if (!repairs.run(request, body.service(), body.name(), body.version())) {
-                throw Repairs.outdated();
+                throw RepairService.outdated();
             }
         } catch (RestClientException e) {
             log.atWarn().addKeyValue("findingId", id).setCause(e).log("repair failed to complete");

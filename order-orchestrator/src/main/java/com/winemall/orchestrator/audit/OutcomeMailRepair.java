@@ -3,7 +3,7 @@ package com.winemall.orchestrator.audit;
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
 import com.winemall.contracts.OrderId;
-import com.winemall.orchestrator.saga.LostMessages;
+import com.winemall.orchestrator.saga.MessageRecoveryService;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -12,9 +12,9 @@ import org.springframework.stereotype.Component;
 @Component
 class OutcomeMailRepair implements Repair {
 
-    private final LostMessages sagas;
+    private final MessageRecoveryService sagas;
 
-    OutcomeMailRepair(LostMessages sagas) {
+    OutcomeMailRepair(MessageRecoveryService sagas) {
         this.sagas = sagas;
     }
 
@@ -29,10 +29,10 @@ class OutcomeMailRepair implements Repair {
                 .map(outcome ->
                         new Plan(
                                 "PUBLISH_OUTCOME",
-                                ResyncRepairs.text("PUBLISH_OUTCOME.title"),
+                                ResyncRepair.text("PUBLISH_OUTCOME.title"),
                                 List.of(
                                         new Step(
-                                                ResyncRepairs.text(
+                                                ResyncRepair.text(
                                                         "PUBLISH_OUTCOME."
                                                                 + outcome.getClass()
                                                                         .getSimpleName()),

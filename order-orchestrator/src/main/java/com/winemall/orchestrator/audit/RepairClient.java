@@ -2,9 +2,9 @@ package com.winemall.orchestrator.audit;
 
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairApi;
-import com.winemall.audit.Repairs;
+import com.winemall.audit.RepairService;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,10 +20,10 @@ class RepairClient {
 
     private static final Logger log = LoggerFactory.getLogger(RepairClient.class);
 
-    private final Repairs own;
-    private final ServiceClients clients;
+    private final RepairService own;
+    private final ServiceClientFactory clients;
 
-    RepairClient(Repairs own, ServiceClients clients) {
+    RepairClient(RepairService own, ServiceClientFactory clients) {
         this.own = own;
         this.clients = clients;
     }
@@ -48,7 +48,7 @@ class RepairClient {
         return new OfferedRepairs(offered, unavailable);
     }
 
-    private List<Repairs.Preview> previews(ShopService service, Repair.Request request) {
+    private List<RepairService.Preview> previews(ShopService service, Repair.Request request) {
         return service == ShopService.ORCHESTRATOR
                 ? own.preview(request)
                 : repairsOf(service, request).preview(findingOf(request));
@@ -101,7 +101,7 @@ class RepairClient {
             List<Repair.Step> steps,
             String version) {
 
-        static OfferedRepair of(String service, Repairs.Preview preview) {
+        static OfferedRepair of(String service, RepairService.Preview preview) {
             return new OfferedRepair(
                     service, preview.name(), preview.title(), preview.steps(), preview.version());
         }

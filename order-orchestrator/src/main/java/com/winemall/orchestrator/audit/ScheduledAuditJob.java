@@ -26,7 +26,7 @@ class ScheduledAuditJob {
     private final TaskScheduler timers;
     private final ShopAudit audit;
     private final AuditCheckpointRepository progress;
-    private final AuditConclusion conclusion;
+    private final AuditResultHandler conclusion;
     private final AuditResultRepository results;
     private final AuditTokenClient token;
     private final AuditMetrics metrics;
@@ -37,7 +37,7 @@ class ScheduledAuditJob {
             TaskScheduler timers,
             ShopAudit audit,
             AuditCheckpointRepository progress,
-            AuditConclusion conclusion,
+            AuditResultHandler conclusion,
             AuditResultRepository results,
             AuditTokenClient token,
             AuditMetrics metrics,

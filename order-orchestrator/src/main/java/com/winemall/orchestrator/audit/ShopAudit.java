@@ -7,7 +7,7 @@ import com.winemall.audit.IdList;
 import com.winemall.audit.Violation;
 import com.winemall.audit.order.AuditTimingApi;
 import com.winemall.audit.order.AuditTimingApi.AuditTiming;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import java.time.Clock;
 import java.time.Duration;
@@ -53,12 +53,12 @@ class ShopAudit {
                     ShopService.NOTIFICATIONS,
                     ShopService.USERS);
 
-    private final ServiceClients clients;
-    private final SagaFacts sagas;
+    private final ServiceClientFactory clients;
+    private final SagaFactReader sagas;
 
     private final Clock clock;
 
-    ShopAudit(ServiceClients clients, SagaFacts sagas, Clock clock) {
+    ShopAudit(ServiceClientFactory clients, SagaFactReader sagas, Clock clock) {
         this.clients = clients;
         this.sagas = sagas;
 
@@ -104,7 +104,7 @@ class ShopAudit {
             int pageSize,
             Duration lag,
             IntConsumer percentDone) {
-        var steps = new AuditSteps(SERVICES.size() + ReadModelRule.ALL.size() + 1, percentDone);
+        var steps = new AuditProgressTracker(SERVICES.size() + ReadModelRule.ALL.size() + 1, percentDone);
         List<Check> checks = new ArrayList<>();
         Set<UUID> changed = new HashSet<>();
         for (var service : SERVICES) {
@@ -152,7 +152,7 @@ class ShopAudit {
             FactFilter filter,
             int pageSize,
             Duration lag,
-            AuditSteps steps) {
+            AuditProgressTracker steps) {
         Map<FactSource, FactCursor> cursors = new EnumMap<>(FactSource.class);
         for (var source : FactSource.values()) {
             cursors.put(source, new FactCursor(after -> source.read(reader, filter, after)));
@@ -166,7 +166,7 @@ class ShopAudit {
             Map<FactSource, FactCursor> cursors,
             int pageSize,
             Duration lag,
-            AuditSteps steps) {
+            AuditProgressTracker steps) {
         var now = clock.instant();
         List<Suspect> suspects = new ArrayList<>();
         for (var batch = batch(cursors, pageSize);

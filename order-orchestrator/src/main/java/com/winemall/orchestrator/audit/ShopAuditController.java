@@ -27,14 +27,14 @@ class ShopAuditController {
     private final ScheduledAuditJob schedule;
     private final ShopAudit audit;
     private final AuditCheckpointRepository progress;
-    private final AuditConclusion conclusion;
+    private final AuditResultHandler conclusion;
     private final AuditResultRepository results;
 
     ShopAuditController(
             ScheduledAuditJob schedule,
             ShopAudit audit,
             AuditCheckpointRepository progress,
-            AuditConclusion conclusion,
+            AuditResultHandler conclusion,
             AuditResultRepository results) {
         this.schedule = schedule;
         this.audit = audit;

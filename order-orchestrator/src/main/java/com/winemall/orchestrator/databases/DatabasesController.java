@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.databases;
 
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.monitoring.DataLossResolution;
 import com.winemall.starter.monitoring.DatabaseApi;
@@ -41,9 +41,9 @@ class DatabasesController {
 
     private static final Logger log = LoggerFactory.getLogger(DatabasesController.class);
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
-    DatabasesController(ServiceClients clients) {
+    DatabasesController(ServiceClientFactory clients) {
         this.clients = clients;
     }
 

@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.deadletters;
 
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Status;
 import com.winemall.starter.messaging.deadletter.DeadLetterApi;
@@ -52,9 +52,9 @@ class DeadLettersController {
                     .thenComparing(letter -> letter.id().toString())
                     .reversed();
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
-    DeadLettersController(ServiceClients clients) {
+    DeadLettersController(ServiceClientFactory clients) {
         this.clients = clients;
     }
 

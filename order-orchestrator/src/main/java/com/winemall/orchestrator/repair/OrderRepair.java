@@ -2,7 +2,7 @@ package com.winemall.orchestrator.repair;
 
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;
-import com.winemall.audit.Repairs;
+import com.winemall.audit.RepairService;
 import com.winemall.audit.order.KnownOrder;
 import com.winemall.audit.order.KnownOrder.Keeping;
 import com.winemall.audit.order.OrderRepairApi.OrderAndMoney;
@@ -19,7 +19,7 @@ import com.winemall.orchestrator.saga.Saga.Cancellation;
 import com.winemall.orchestrator.saga.SagaRepairHandler;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,16 +41,16 @@ import org.springframework.stereotype.Component;
 class OrderRepair implements Repair {
 
     private final CurrentSettings shop;
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
     private final SagaRepairHandler sagas;
-    private final LostSagas lostSagas;
+    private final LostSagaDetector lostSagas;
     private final Clock clock;
 
     OrderRepair(
             CurrentSettings shop,
-            ServiceClients clients,
+            ServiceClientFactory clients,
             SagaRepairHandler sagas,
-            LostSagas lostSagas,
+            LostSagaDetector lostSagas,
             Clock clock) {
         this.shop = shop;
         this.clients = clients;
@@ -167,7 +167,7 @@ class OrderRepair implements Repair {
         private void keep(KnownOrder order, List<OrderId> displaced) {
             var stock = participants.restoreStock(order, displaced, false);
             if (!stock.missing().isEmpty()) {
-                throw Repairs.outdated();
+                throw RepairService.outdated();
             }
             for (var later : displaced) {
                 ending(later, participants.find(later), RepairTexts.apologyToLaterBuyer(shop.get()))

@@ -16,7 +16,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// throws [org.springframework.web.client.RestClientException] on failure.
 ///
 /// @param authorization the operator's `Authorization` header
-record Participants(ServiceClients clients, String authorization) {
+record Participants(ServiceClientFactory clients, String authorization) {
 
     OrderAndMoney find(OrderId id) {
         return orders().find(id.value());

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.orchestrator.saga.SagaQueryRepository.Group;
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -22,7 +22,7 @@ class SagaGauges {
     private final MultiGauge oldest;
     private final MultiGauge stuck;
 
-    SagaGauges(SagaQueryRepository queries, Clock clock, PolledGauges gauges, MeterRegistry meters) {
+    SagaGauges(SagaQueryRepository queries, Clock clock, GaugePoller gauges, MeterRegistry meters) {
         this.queries = queries;
         this.clock = clock;
         this.open =
@@ -38,7 +38,7 @@ class SagaGauges {
                 MultiGauge.builder("winemall.sagas.stuck")
                         .description("sagas that do not proceed, by what they wait for")
                         .register(meters);
-        gauges.refresh(PolledGauges.INTERVAL, this::count);
+        gauges.refresh(GaugePoller.INTERVAL, this::count);
     }
 
     /// States without sagas are reported as 0: an alert ends only if its metric still exists.

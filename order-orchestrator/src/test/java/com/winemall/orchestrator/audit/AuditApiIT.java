@@ -11,7 +11,7 @@ import com.winemall.audit.RepairApi;
 import com.winemall.contracts.CustomerId;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.starter.clients.Instances;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -30,12 +30,12 @@ import org.springframework.web.client.RestClient;
 class AuditApiIT {
 
     private final TestClock clock;
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
     AuditApiIT(TestClock clock, RestClient.Builder http, @LocalServerPort int port) {
         this.clock = clock;
         this.clients =
-                new ServiceClients(_ -> Instances.valueOf("http://127.0.0.1:" + port), "key", http);
+                new ServiceClientFactory(_ -> Instances.valueOf("http://127.0.0.1:" + port), "key", http);
     }
 
     @ParameterizedTest

@@ -2,7 +2,7 @@ package com.winemall.orchestrator.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.audit.AuditQueries;
+import com.winemall.audit.AuditQueryRunner;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -11,11 +11,11 @@ import org.springframework.transaction.support.TransactionOperations;
 @OrchestratorServiceTest
 class AuditQueriesIT {
 
-    private final AuditQueries queries;
+    private final AuditQueryRunner queries;
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
 
-    AuditQueriesIT(AuditQueries queries, JdbcClient jdbc, TransactionOperations transaction) {
+    AuditQueriesIT(AuditQueryRunner queries, JdbcClient jdbc, TransactionOperations transaction) {
         this.queries = queries;
         this.jdbc = jdbc;
         this.transaction = transaction;

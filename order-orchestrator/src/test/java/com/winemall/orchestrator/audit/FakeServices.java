@@ -12,7 +12,7 @@ import com.winemall.orchestrator.audit.Fact.LiveRedemption;
 import com.winemall.orchestrator.audit.Fact.OrderFact;
 import com.winemall.orchestrator.audit.Fact.ToldCustomer;
 import com.winemall.starter.clients.Instances;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -106,9 +106,9 @@ final class FakeServices implements AutoCloseable {
         server.start();
     }
 
-    ServiceClients clients() {
+    ServiceClientFactory clients() {
         var address = "http://127.0.0.1:" + server.getAddress().getPort();
-        return new ServiceClients(
+        return new ServiceClientFactory(
                 service -> Instances.valueOf(address + pathOf(service)),
                 "key",
                 RestClient.builder());

@@ -60,7 +60,7 @@ class ScheduledAuditJobIT {
     private final AuditLeaseRepository jobs;
     private final TaskScheduler timers;
     private final TestClock clock;
-    private final SagaFacts sagas;
+    private final SagaFactReader sagas;
     private final AuditResultRepository results;
     private final AuditFindingRepository findings;
     private final JdbcClient jdbc;
@@ -72,7 +72,7 @@ class ScheduledAuditJobIT {
             AuditLeaseRepository jobs,
             TaskScheduler timers,
             TestClock clock,
-            SagaFacts sagas,
+            SagaFactReader sagas,
             AuditResultRepository results,
             AuditFindingRepository findings,
             JdbcClient jdbc,
@@ -429,7 +429,7 @@ class ScheduledAuditJobIT {
                 timers,
                 new ShopAudit(services.clients(), sagas, clock),
                 progress,
-                new AuditConclusion(List.of(), findings, results, progress, services.clients()),
+                new AuditResultHandler(List.of(), findings, results, progress, services.clients()),
                 results,
                 token(interval, SECRET),
                 new AuditMetrics(meters, clock),

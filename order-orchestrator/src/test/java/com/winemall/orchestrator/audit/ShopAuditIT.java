@@ -48,13 +48,13 @@ class ShopAuditIT {
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     private final TestClock clock;
-    private final SagaFacts sagas;
+    private final SagaFactReader sagas;
     private final AuditCheckpointRepository progress;
     private final AuditFindingRepository findings;
     private final OtherServices mall;
     private FakeServices services;
 
-    ShopAuditIT(TestClock clock, SagaFacts sagas, AuditCheckpointRepository progress, AuditFindingRepository findings) {
+    ShopAuditIT(TestClock clock, SagaFactReader sagas, AuditCheckpointRepository progress, AuditFindingRepository findings) {
         this.clock = clock;
         this.sagas = sagas;
         this.progress = progress;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.orchestrator.databases.DatabasesController.Databases;
 import com.winemall.starter.clients.Instances;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.database.dataloss.DataLoss;
 import com.winemall.starter.monitoring.DataLossResolution;
@@ -71,7 +71,7 @@ class DatabasesControllerTest {
         var down = Instances.valueOf("http://127.0.0.1:1");
         controller =
                 new DatabasesController(
-                        new ServiceClients(
+                        new ServiceClientFactory(
                                 service -> service == ShopService.PRODUCTS ? up : down,
                                 "key",
                                 RestClient.builder()));

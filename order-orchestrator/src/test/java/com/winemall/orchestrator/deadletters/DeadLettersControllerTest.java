@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.starter.clients.Instances;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.messaging.deadletter.DeadLetterView;
 import com.winemall.starter.messaging.deadletter.Discard;
@@ -34,7 +34,7 @@ class DeadLettersControllerTest {
     private final FakeDeadLetters others = new FakeDeadLetters("another service");
     private final DeadLettersController controller =
             new DeadLettersController(
-                    new ServiceClients(this::addressOf, "key", RestClient.builder()));
+                    new ServiceClientFactory(this::addressOf, "key", RestClient.builder()));
 
     @AfterEach
     void close() {

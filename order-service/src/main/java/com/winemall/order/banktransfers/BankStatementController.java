@@ -2,7 +2,7 @@ package com.winemall.order.banktransfers;
 
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
-import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
@@ -23,11 +23,11 @@ class BankStatementController {
     private static final Logger log = LoggerFactory.getLogger(BankStatementController.class);
 
     private final UploadStatementHandler uploading;
-    private final ColumnChoices choices;
+    private final ColumnChoiceService choices;
     private final CurrentSettings settings;
 
     BankStatementController(
-            UploadStatementHandler uploading, ColumnChoices choices, CurrentSettings settings) {
+            UploadStatementHandler uploading, ColumnChoiceService choices, CurrentSettings settings) {
         this.uploading = uploading;
         this.choices = choices;
         this.settings = settings;

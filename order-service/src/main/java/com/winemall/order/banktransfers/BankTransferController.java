@@ -2,7 +2,7 @@ package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.banktransfers.BankTransfer.State;
-import com.winemall.order.banktransfers.BankTransferViews.BankTransferView;
+import com.winemall.order.banktransfers.BankTransferViewAssembler.BankTransferView;
 import com.winemall.order.banktransfers.DecideTransfersHandler.Choice;
 import com.winemall.order.banktransfers.DecideTransfersHandler.Result;
 import com.winemall.order.banktransfers.DecideTransfersHandler.TransferResult;
@@ -40,13 +40,13 @@ import org.springframework.web.bind.annotation.RestController;
 class BankTransferController {
 
     private final BankTransferRepository transfers;
-    private final BankTransferViews views;
+    private final BankTransferViewAssembler views;
     private final DecideTransfersHandler deciding;
     private final OrderMatcher matcher;
 
     BankTransferController(
             BankTransferRepository transfers,
-            BankTransferViews views,
+            BankTransferViewAssembler views,
             DecideTransfersHandler deciding,
             OrderMatcher matcher) {
         this.transfers = transfers;

@@ -2,7 +2,7 @@ package com.winemall.order.banktransfers;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.winemall.starter.web.BodyLimit;
+import com.winemall.starter.web.BodyLimitFilter;
 import com.winemall.starter.web.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -62,7 +62,7 @@ final class CamtFile {
             return List.of();
         }
         List<byte[]> files = new ArrayList<>();
-        int bytesLeft = BodyLimit.FILE_BYTES_MAX;
+        int bytesLeft = BodyLimitFilter.FILE_BYTES_MAX;
         try (var zip = new ZipInputStream(new ByteArrayInputStream(archive), ISO_8859_1)) {
             while (zip.getNextEntry() != null) {
                 var file = zip.readNBytes(bytesLeft);

@@ -5,7 +5,7 @@ import com.winemall.order.banktransfers.BankTransfer.Decision;
 import com.winemall.order.banktransfers.BankTransfer.Match;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
 import com.winemall.order.banktransfers.BankTransfer.State;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
@@ -43,7 +43,7 @@ class DecideTransfersHandler {
 
     private final BankTransferRepository transfers;
     private final OrderMatcher matcher;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final SeparationOfDuties duties;
     private final StaffDecisionRepository decisions;
     private final TransactionTemplate transaction;
@@ -53,7 +53,7 @@ class DecideTransfersHandler {
     DecideTransfersHandler(
             BankTransferRepository transfers,
             OrderMatcher matcher,
-            OrderBatches batches,
+            OrderChangeService batches,
             SeparationOfDuties duties,
             StaffDecisionRepository decisions,
             TransactionTemplate transaction,

@@ -189,7 +189,7 @@ class UploadStatementHandler {
     private List<BankTransfer> add(List<BankTransfer> uploaded, Set<UUID> onShopAccount) {
         transfers.lock();
         var days = uploaded.stream().map(it -> it.line().bookedOn()).collect(Collectors.toSet());
-        var known = Duplicates.among(uploaded, transfers.bookedOn(days));
+        var known = DuplicateTransferFinder.among(uploaded, transfers.bookedOn(days));
         List<BankTransfer> added = new ArrayList<>();
         List<BankTransfer> changed = new ArrayList<>();
         for (var transfer : uploaded) {

@@ -1,7 +1,7 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.BoxRules;
@@ -37,10 +37,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/orders/{id}/box")
 class BoxController {
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final OrderRepository orders;
 
-    BoxController(OrderBatches batches, OrderRepository orders) {
+    BoxController(OrderChangeService batches, OrderRepository orders) {
         this.batches = batches;
         this.orders = orders;
     }
@@ -82,7 +82,7 @@ class BoxController {
                 batches.changeAndGet(
                         Set.copyOf(List.of(added, first)),
                         batch -> add(batch, caller, added, first));
-        return OrderView.of(FulfilmentAnswers.done(id, outcome));
+        return OrderView.of(FulfilmentResponseMapper.done(id, outcome));
     }
 
     private static Optional<Outcome> add(

@@ -1,10 +1,10 @@
 package com.winemall.order.fulfilment;
 
-import static com.winemall.order.fulfilment.FulfilmentAnswers.done;
+import static com.winemall.order.fulfilment.FulfilmentResponseMapper.done;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.CheckoutCommits;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.CheckoutGroupCommitter;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.OrderSettings;
@@ -42,12 +42,12 @@ class FulfilmentController {
 
     private static final Logger log = LoggerFactory.getLogger(FulfilmentController.class);
 
-    private final OrderBatches batches;
-    private final CheckoutCommits checkouts;
+    private final OrderChangeService batches;
+    private final CheckoutGroupCommitter checkouts;
     private final Supplier<OrderSettings> settings;
 
     FulfilmentController(
-            OrderBatches batches, CheckoutCommits checkouts, Supplier<OrderSettings> settings) {
+            OrderChangeService batches, CheckoutGroupCommitter checkouts, Supplier<OrderSettings> settings) {
         this.batches = batches;
         this.checkouts = checkouts;
         this.settings = settings;

@@ -126,7 +126,7 @@ class MoneyEntryController {
 
     private OrderView change(UUID id, Function<OfflinePaymentRules, Outcome> rule) {
         return OrderView.forStaff(
-                FulfilmentAnswers.done(id, recording.handle(new OrderId(id), rule)));
+                FulfilmentResponseMapper.done(id, recording.handle(new OrderId(id), rule)));
     }
 
     /// A request to record an offline payment or repayment.

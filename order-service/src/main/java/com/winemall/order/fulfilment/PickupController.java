@@ -1,10 +1,10 @@
 package com.winemall.order.fulfilment;
 
-import static com.winemall.order.fulfilment.FulfilmentAnswers.done;
+import static com.winemall.order.fulfilment.FulfilmentResponseMapper.done;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.PickupCodes;
+import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.PickupCodeGenerator;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.order.MoneyEntry.Means;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -50,12 +50,12 @@ class PickupController {
 
     private static final Logger log = LoggerFactory.getLogger(PickupController.class);
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final RecordMoneyHandler recording;
     private final FindReadyOrdersHandler finding;
 
     PickupController(
-            OrderBatches batches, RecordMoneyHandler recording, FindReadyOrdersHandler finding) {
+            OrderChangeService batches, RecordMoneyHandler recording, FindReadyOrdersHandler finding) {
         this.batches = batches;
         this.recording = recording;
         this.finding = finding;
@@ -106,7 +106,7 @@ class PickupController {
     OrderView ready(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Place body) {
         var store = body == null || body.storeId() == null ? null : new StoreId(body.storeId());
-        var code = PickupCodes.next();
+        var code = PickupCodeGenerator.next();
         return byStaff(id, it -> it.pickup().ready(store, code));
     }
 

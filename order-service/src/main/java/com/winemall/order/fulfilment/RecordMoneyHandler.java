@@ -1,9 +1,9 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.AnswerTimeouts;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
+import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
@@ -18,12 +18,12 @@ import org.springframework.stereotype.Component;
 class RecordMoneyHandler {
 
     private final OrderRepository orders;
-    private final OrderBatches batches;
-    private final OrderWatchers watchers;
-    private final AnswerTimeouts timeouts;
+    private final OrderChangeService batches;
+    private final OrderWatcherRegistry watchers;
+    private final ResponseTimeoutPolicy timeouts;
 
     RecordMoneyHandler(
-            OrderRepository orders, OrderBatches batches, OrderWatchers watchers, AnswerTimeouts timeouts) {
+            OrderRepository orders, OrderChangeService batches, OrderWatcherRegistry watchers, ResponseTimeoutPolicy timeouts) {
         this.orders = orders;
         this.batches = batches;
         this.watchers = watchers;

@@ -2,7 +2,7 @@ package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.ShippingController.NewShipment;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.fulfilment.Shipment;
@@ -11,7 +11,7 @@ import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.spreadsheets.ColumnChoice;
-import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
@@ -42,18 +42,18 @@ class ShipmentImportController {
     private static final Logger log = LoggerFactory.getLogger(ShipmentImportController.class);
 
     private final OrderListRepository list;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final SeparationOfDuties duties;
     private final Carriers carriers;
-    private final ColumnChoices choices;
+    private final ColumnChoiceService choices;
     private final Clock clock;
 
     ShipmentImportController(
             OrderListRepository list,
-            OrderBatches batches,
+            OrderChangeService batches,
             SeparationOfDuties duties,
             Carriers carriers,
-            ColumnChoices choices,
+            ColumnChoiceService choices,
             Clock clock) {
         this.list = list;
         this.batches = batches;
@@ -153,7 +153,7 @@ class ShipmentImportController {
     private List<ImportedParcel> ship(
             OrderBatch batch, Map<Consignment, List<TrackingFile.Row>> wanted) {
         var used =
-                new UsedNumbers(
+                new DuplicateTrackingNumberDetector(
                         list,
                         numbersIn(wanted.values().stream().flatMap(List::stream).toList()),
                         clock.instant());
@@ -176,7 +176,7 @@ class ShipmentImportController {
     /// A file adds parcels to those that an order has. It never replaces a parcel or restores a
     /// number that staff have withdrawn, because the file may be an old one.
     private Result ship(
-            LockedOrder locked, String carrier, List<String> numbers, UsedNumbers used) {
+            LockedOrder locked, String carrier, List<String> numbers, DuplicateTrackingNumberDetector used) {
         var order = locked.order();
         if (duties.barsCallerFrom(order.customerId())) {
             return Result.OWN_ORDER;

@@ -1,9 +1,9 @@
 package com.winemall.order.fulfilment;
 
-import static com.winemall.order.fulfilment.FulfilmentAnswers.done;
+import static com.winemall.order.fulfilment.FulfilmentResponseMapper.done;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
@@ -41,14 +41,14 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Fulfilment")
 class ShippingController {
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final Supplier<OrderSettings> settings;
     private final Carriers carriers;
     private final OrderListRepository list;
     private final Clock clock;
 
     ShippingController(
-            OrderBatches batches,
+            OrderChangeService batches,
             Supplier<OrderSettings> settings,
             Carriers carriers,
             OrderListRepository list,
@@ -160,7 +160,7 @@ class ShippingController {
 
     private void requireUnused(Order order, List<String> numbers) {
         var other =
-                new UsedNumbers(list, numbers, clock.instant())
+                new DuplicateTrackingNumberDetector(list, numbers, clock.instant())
                         .otherThan(order, numbers)
                         .orElse(null);
         if (other != null) {

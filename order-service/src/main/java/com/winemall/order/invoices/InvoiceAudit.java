@@ -53,7 +53,7 @@ class InvoiceAudit {
     /// All statements see the same moment, so that a booking has its document or is pending.
     @Bean
     ComputedInvariant invoicesMatchBookings(
-            InvoiceStates states,
+            InvoiceStateReader states,
             InvoiceRepository invoices,
             InvoiceTaskRepository tasks,
             ChangeNumberRepository changes,
@@ -68,7 +68,7 @@ class InvoiceAudit {
     }
 
     private record Sums(
-            InvoiceStates states, InvoiceRepository invoices, InvoiceTaskRepository tasks, ChangeNumberRepository changes) {
+            InvoiceStateReader states, InvoiceRepository invoices, InvoiceTaskRepository tasks, ChangeNumberRepository changes) {
 
         List<Violation> violations(@Nullable Set<UUID> ids) {
             var invoicing = states.storedSettings().invoices();

@@ -3,7 +3,7 @@ package com.winemall.order.invoices;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.api.InvoiceLookupApi;
 import com.winemall.starter.database.dataloss.DataLoss;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Download;
@@ -48,14 +48,14 @@ class InvoiceController implements InvoiceLookupApi {
 
     private final InvoiceRepository invoices;
     private final InvoiceTaskRepository tasks;
-    private final DataLosses dataLosses;
+    private final DataLossService dataLosses;
     private final CurrentSettings settings;
     private final Clock clock;
 
     InvoiceController(
             InvoiceRepository invoices,
             InvoiceTaskRepository tasks,
-            DataLosses dataLosses,
+            DataLossService dataLosses,
             CurrentSettings settings,
             Clock clock) {
         this.invoices = invoices;

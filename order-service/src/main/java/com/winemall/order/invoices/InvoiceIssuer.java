@@ -17,7 +17,7 @@ import com.winemall.settings.Messages;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
@@ -41,13 +41,13 @@ class InvoiceIssuer {
     private static final Messages TEXTS = Messages.named("orders");
 
     private final InvoiceRenderer renderer = new InvoiceRenderer();
-    private final InvoiceStates states;
+    private final InvoiceStateReader states;
     private final InvoiceTaskRepository tasks;
     private final InvoiceRepository invoices;
     private final OrderRepository orders;
     private final MemberClient members;
     private final ShippingStop stop;
-    private final DataLosses dataLosses;
+    private final DataLossService dataLosses;
     private final Supplier<PaymentMode> mode;
     private final Outbox outbox;
     private final TransactionOperations transaction;
@@ -55,13 +55,13 @@ class InvoiceIssuer {
     private final Clock clock;
 
     InvoiceIssuer(
-            InvoiceStates states,
+            InvoiceStateReader states,
             InvoiceTaskRepository tasks,
             InvoiceRepository invoices,
             OrderRepository orders,
             MemberClient members,
             ShippingStop stop,
-            DataLosses dataLosses,
+            DataLossService dataLosses,
             Supplier<PaymentMode> mode,
             Outbox outbox,
             TransactionOperations transaction,

@@ -3,7 +3,7 @@ package com.winemall.order.invoices;
 import com.winemall.order.orders.changes.ChangeNumberRepository;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.Worker;
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import com.winemall.starter.messaging.outbox.RushDetector;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
@@ -36,9 +36,9 @@ class InvoiceJob extends Worker {
     private static final Duration INTERVAL_WHILE_OFF = Duration.ofMinutes(1);
 
     private final Semaphore stopping = new Semaphore(0);
-    private final QuietMoment quiet = new QuietMoment();
+    private final LowLoadDetector quiet = new LowLoadDetector();
     private final InvoiceIssuer issuer;
-    private final InvoiceStates states;
+    private final InvoiceStateReader states;
     private final InvoiceTaskRepository tasks;
     private final ChangeNumberRepository changes;
     private final RushDetector rush;
@@ -50,14 +50,14 @@ class InvoiceJob extends Worker {
 
     InvoiceJob(
             InvoiceIssuer issuer,
-            InvoiceStates states,
+            InvoiceStateReader states,
             InvoiceTaskRepository tasks,
             ChangeNumberRepository changes,
             RushDetector rush,
             CurrentSettings settings,
             TransactionOperations transaction,
             Clock clock,
-            PolledGauges gauges,
+            GaugePoller gauges,
             MeterRegistry meters) {
         super("invoices");
         this.issuer = issuer;

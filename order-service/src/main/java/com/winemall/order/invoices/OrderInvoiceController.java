@@ -38,7 +38,7 @@ class OrderInvoiceController {
 
     private final OrderRepository orders;
     private final InvoiceRepository invoices;
-    private final InvoiceStates states;
+    private final InvoiceStateReader states;
     private final InvoiceTaskRepository tasks;
     private final BillingAddressRepository addresses;
     private final SeparationOfDuties duties;
@@ -49,7 +49,7 @@ class OrderInvoiceController {
     OrderInvoiceController(
             OrderRepository orders,
             InvoiceRepository invoices,
-            InvoiceStates states,
+            InvoiceStateReader states,
             InvoiceTaskRepository tasks,
             BillingAddressRepository addresses,
             SeparationOfDuties duties,

@@ -27,7 +27,7 @@ class CouponEventListener extends BatchListener<CouponEvent> {
     /// Skips old events, because a topic that is replayed would flood the pages with them.
     @Override
     protected void handle(List<CouponEvent> events) {
-        var since = clock.instant().minus(Feeds.RECENT);
+        var since = clock.instant().minus(FeedRegistry.RECENT);
         broadcast.announce(
                 events.stream()
                         .map(CouponEventListener::update)

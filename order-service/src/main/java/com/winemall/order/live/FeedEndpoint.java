@@ -36,11 +36,11 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
     private static final String RECEIVED = "received";
     private static final int MESSAGE_LENGTH_MAX = 64 * 1024;
 
-    private final Feeds feeds;
+    private final FeedRegistry feeds;
     private final JwtDecoder tokens;
     private final JsonMapper json;
 
-    FeedEndpoint(Feeds feeds, JwtDecoder tokens, JsonMapper json) {
+    FeedEndpoint(FeedRegistry feeds, JwtDecoder tokens, JsonMapper json) {
         this.feeds = feeds;
         this.tokens = tokens;
         this.json = json;

@@ -1,23 +1,23 @@
 package com.winemall.order.live;
 
 import com.winemall.starter.database.pubsub.ChannelListener;
-import com.winemall.starter.database.pubsub.PostgresNotifications;
+import com.winemall.starter.database.pubsub.PostgresPubSub;
 import java.util.Collection;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Sends updates to all instances, which forward them to the customers' open pages. A lost update
-/// is not repeated; [Feeds#resync] makes the pages read the current state.
+/// is not repeated; [FeedRegistry#resync] makes the pages read the current state.
 @Component
 public class LiveBroadcast implements ChannelListener {
 
     private static final String CHANNEL = "news";
 
-    private final PostgresNotifications notifications;
-    private final Feeds feeds;
+    private final PostgresPubSub notifications;
+    private final FeedRegistry feeds;
     private final JsonMapper json = JsonMapper.builder().build();
 
-    LiveBroadcast(PostgresNotifications notifications, Feeds feeds) {
+    LiveBroadcast(PostgresPubSub notifications, FeedRegistry feeds) {
         this.notifications = notifications;
         this.feeds = feeds;
     }

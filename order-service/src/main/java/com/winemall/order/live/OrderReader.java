@@ -35,7 +35,7 @@ final class OrderReader extends Worker {
     private final OrderRepository orders;
     private final Counter reads;
     private final Clock clock;
-    private final Feeds feeds;
+    private final FeedRegistry feeds;
 
     /// Orders that have changed, and customers whose current orders are wanted.
     private final BlockingQueue<Id<?>> requests = new LinkedBlockingDeque<>();
@@ -43,7 +43,7 @@ final class OrderReader extends Worker {
     /// Each id is in the queue at most once, however often a customer's pages connect.
     private final Set<Id<?>> queued = ConcurrentHashMap.newKeySet();
 
-    OrderReader(OrderRepository orders, MeterRegistry meters, Clock clock, Feeds feeds) {
+    OrderReader(OrderRepository orders, MeterRegistry meters, Clock clock, FeedRegistry feeds) {
         super("live-reader");
 
         this.orders = orders;
@@ -107,7 +107,7 @@ final class OrderReader extends Worker {
             return;
         }
         reads.increment();
-        orders.currentStatuses(customers, clock.instant().minus(Feeds.RECENT), SNAPSHOT_MAX)
+        orders.currentStatuses(customers, clock.instant().minus(FeedRegistry.RECENT), SNAPSHOT_MAX)
                 .forEach(order -> feeds.send(update(order)));
     }
 

@@ -19,11 +19,11 @@ public class CancelOrderHandler {
 
     private static final Logger log = LoggerFactory.getLogger(CancelOrderHandler.class);
 
-    private final OrderBatches batches;
-    private final OrderWatchers watchers;
-    private final AnswerTimeouts timeouts;
+    private final OrderChangeService batches;
+    private final OrderWatcherRegistry watchers;
+    private final ResponseTimeoutPolicy timeouts;
 
-    CancelOrderHandler(OrderBatches batches, OrderWatchers watchers, AnswerTimeouts timeouts) {
+    CancelOrderHandler(OrderChangeService batches, OrderWatcherRegistry watchers, ResponseTimeoutPolicy timeouts) {
         this.batches = batches;
         this.watchers = watchers;
         this.timeouts = timeouts;
@@ -51,7 +51,7 @@ public class CancelOrderHandler {
         return outcome;
     }
 
-    /// Waits until the order has another status, but at most for [AnswerTimeouts#cancellation].
+    /// Waits until the order has another status, but at most for [ResponseTimeoutPolicy#cancellation].
     public void awaitPayment(Order order) {
         watchers.await(order, it -> it.status() != order.status(), timeouts.cancellation());
     }

@@ -16,9 +16,9 @@ public class ExtensionReplyHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ExtensionReplyHandler.class);
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
 
-    ExtensionReplyHandler(OrderBatches batches) {
+    ExtensionReplyHandler(OrderChangeService batches) {
         this.batches = batches;
     }
 

@@ -12,9 +12,9 @@ class OrderHolidayJob implements PollingJob {
 
     private final ShopCalendar calendar;
     private final OrderRepository orders;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
 
-    OrderHolidayJob(ShopCalendar calendar, OrderRepository orders, OrderBatches batches) {
+    OrderHolidayJob(ShopCalendar calendar, OrderRepository orders, OrderChangeService batches) {
         this.calendar = calendar;
         this.orders = orders;
         this.batches = batches;

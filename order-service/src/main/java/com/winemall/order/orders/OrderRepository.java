@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Stored orders. Only [OrderBatches] locks and writes them.
+/// Stored orders. Only [OrderChangeService] locks and writes them.
 public interface OrderRepository {
 
     void insert(Collection<Order> orders);

@@ -26,10 +26,10 @@ class OrderTimeoutJob implements PollingJob {
     private static final List<SagaConsumer> ROUTE =
             List.of(EVENTS, STOCK, REPLIES, COUPONS, REPLIES, OUTCOMES);
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final ResendWatermark watermark;
 
-    OrderTimeoutJob(OrderBatches batches, ResendWatermarkFactory watermarks) {
+    OrderTimeoutJob(OrderChangeService batches, ResendWatermarkFactory watermarks) {
         this.batches = batches;
         this.watermark = watermarks.along(ROUTE);
     }

@@ -19,9 +19,9 @@ public class OutcomeHandler implements PollListener<OrderOutcome> {
 
     private static final Logger log = LoggerFactory.getLogger(OutcomeHandler.class);
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
 
-    OutcomeHandler(OrderBatches batches) {
+    OutcomeHandler(OrderChangeService batches) {
         this.batches = batches;
     }
 

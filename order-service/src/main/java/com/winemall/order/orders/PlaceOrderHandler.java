@@ -42,18 +42,18 @@ public class PlaceOrderHandler implements CommitOwner {
 
     private static final int QUEUE_MAX = 5_000;
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final IdempotencyKeyRepository answers;
 
-    private final OrderLimits limits;
+    private final OrderLimitPolicy limits;
     private final GroupCommit<PlaceOrder, Outcome> commits;
     private final Set<IdempotencyKey> underWay = ConcurrentHashMap.newKeySet();
     private final HolidayCache holidays;
 
     PlaceOrderHandler(
-            OrderBatches batches,
+            OrderChangeService batches,
             IdempotencyKeyRepository answers,
-            OrderLimits limits,
+            OrderLimitPolicy limits,
             TransactionOperations transaction,
             HolidayCache holidays) {
         this.holidays = holidays;

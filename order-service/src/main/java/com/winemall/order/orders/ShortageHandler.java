@@ -14,9 +14,9 @@ import org.springframework.transaction.annotation.Transactional;
 public class ShortageHandler {
 
     private final ShortOrderRepository shortOrders;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
 
-    ShortageHandler(ShortOrderRepository shortOrders, OrderBatches batches) {
+    ShortageHandler(ShortOrderRepository shortOrders, OrderChangeService batches) {
         this.shortOrders = shortOrders;
         this.batches = batches;
     }

@@ -1,6 +1,6 @@
 /// Orders with their payments, refunds and disputes. The saga decides whether an order is accepted:
 /// this module publishes `OrderPlaced` and applies the outcomes. Other modules change orders only
-/// through [com.winemall.order.orders.OrderBatches].
+/// through [com.winemall.order.orders.OrderChangeService].
 @ApplicationModule(allowedDependencies = {"shop"})
 @NullMarked
 package com.winemall.order.orders;

@@ -1,8 +1,8 @@
 package com.winemall.order.payments;
 
-import com.winemall.order.orders.AnswerTimeouts;
-import com.winemall.order.orders.CheckoutCommits;
-import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
+import com.winemall.order.orders.CheckoutGroupCommitter;
+import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder;
@@ -18,7 +18,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.core.rules.PaymentRules;
-import com.winemall.order.shop.TermsVersions;
+import com.winemall.order.shop.TermsVersionResolver;
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
 import java.time.Clock;
@@ -34,24 +34,24 @@ import org.springframework.stereotype.Component;
 @Component
 public class PayOrderHandler {
 
-    private final CheckoutCommits checkouts;
-    private final OrderWatchers watchers;
-    private final AnswerTimeouts timeouts;
+    private final CheckoutGroupCommitter checkouts;
+    private final OrderWatcherRegistry watchers;
+    private final ResponseTimeoutPolicy timeouts;
     private final PaymentJob calls;
     private final PaymentAnswerHandler answerHandler;
     private final Supplier<OrderSettings> settings;
-    private final TermsVersions termsVersions;
+    private final TermsVersionResolver termsVersions;
     private final Clock clock;
     private final Bulkhead turns;
 
     PayOrderHandler(
-            CheckoutCommits checkouts,
-            OrderWatchers watchers,
-            AnswerTimeouts timeouts,
+            CheckoutGroupCommitter checkouts,
+            OrderWatcherRegistry watchers,
+            ResponseTimeoutPolicy timeouts,
             PaymentJob calls,
             PaymentAnswerHandler answerHandler,
             Supplier<OrderSettings> settings,
-            TermsVersions termsVersions,
+            TermsVersionResolver termsVersions,
             BulkheadRegistry bulkheads,
             Clock clock) {
         this.checkouts = checkouts;

@@ -1,6 +1,6 @@
 package com.winemall.order.payments;
 
-import com.winemall.order.orders.CheckoutCommits;
+import com.winemall.order.orders.CheckoutGroupCommitter;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
@@ -21,10 +21,10 @@ class PaymentAnswerHandler {
 
     private static final Logger log = LoggerFactory.getLogger(PaymentAnswerHandler.class);
 
-    private final CheckoutCommits checkouts;
+    private final CheckoutGroupCommitter checkouts;
     private final MeterRegistry meters;
 
-    PaymentAnswerHandler(CheckoutCommits checkouts, MeterRegistry meters) {
+    PaymentAnswerHandler(CheckoutGroupCommitter checkouts, MeterRegistry meters) {
         this.checkouts = checkouts;
         this.meters = meters;
     }

@@ -3,7 +3,7 @@ package com.winemall.order.payments;
 import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.PaymentRepository.UnderWay;
 import com.winemall.order.orders.core.payments.PaymentStatus;
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -27,7 +27,7 @@ class PaymentGauges {
 
     private final Supplier<List<UnderWay>> latest;
 
-    PaymentGauges(PaymentRepository payments, Clock clock, PolledGauges gauges, MeterRegistry meters) {
+    PaymentGauges(PaymentRepository payments, Clock clock, GaugePoller gauges, MeterRegistry meters) {
         this.latest = gauges.poll(Duration.ofSeconds(5), List.of(), payments::underWay);
         this.clock = clock;
         for (var status : AT_THE_PROVIDER) {

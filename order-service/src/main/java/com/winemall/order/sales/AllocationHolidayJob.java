@@ -13,9 +13,9 @@ class AllocationHolidayJob implements PollingJob {
 
     private final ShopCalendar calendar;
     private final SaleRepository sales;
-    private final SaleChanges changes;
+    private final SaleChangeService changes;
 
-    AllocationHolidayJob(ShopCalendar calendar, SaleRepository sales, SaleChanges changes) {
+    AllocationHolidayJob(ShopCalendar calendar, SaleRepository sales, SaleChangeService changes) {
         this.calendar = calendar;
         this.sales = sales;
         this.changes = changes;
@@ -26,7 +26,7 @@ class AllocationHolidayJob implements PollingJob {
         return "allocation-holidays";
     }
 
-    /// Each transaction locks one sale, as those of [SaleChanges] do.
+    /// Each transaction locks one sale, as those of [SaleChangeService] do.
     @Override
     public int batchMax() {
         return 1;

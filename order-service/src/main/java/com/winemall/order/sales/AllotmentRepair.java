@@ -13,9 +13,9 @@ class AllotmentRepair implements Repair {
 
     private static final Messages TEXTS = Messages.named("allotment-repair");
 
-    private final SaleChanges changes;
+    private final SaleChangeService changes;
 
-    AllotmentRepair(SaleChanges changes) {
+    AllotmentRepair(SaleChangeService changes) {
         this.changes = changes;
     }
 

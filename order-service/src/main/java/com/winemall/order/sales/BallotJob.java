@@ -30,18 +30,18 @@ class BallotJob implements PollingJob {
             new LockedBallot.PageSizes(100_000, 1_000, 100, 500);
 
     private final BallotRepository ballots;
-    private final SaleChanges changes;
+    private final SaleChangeService changes;
     private final Beacon beacon;
-    private final BallotReceipts receipts;
+    private final BallotReceiptSigner receipts;
     private final DataLossGate dataLossGate;
     private final Clock clock;
     private final AtomicLong secondsWaited = new AtomicLong();
 
     BallotJob(
             BallotRepository ballots,
-            SaleChanges changes,
+            SaleChangeService changes,
             Beacon beacon,
-            BallotReceipts receipts,
+            BallotReceiptSigner receipts,
             DataLossGate dataLossGate,
             Clock clock,
             MeterRegistry meters) {

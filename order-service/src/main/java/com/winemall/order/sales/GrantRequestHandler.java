@@ -29,14 +29,14 @@ public class GrantRequestHandler {
 
     private static final Logger log = LoggerFactory.getLogger(GrantRequestHandler.class);
 
-    private final SaleChanges changes;
+    private final SaleChangeService changes;
     private final AllocationRequestRepository requests;
 
     private final PlaceOrderHandler placing;
     private final Clock clock;
 
     GrantRequestHandler(
-            SaleChanges changes,
+            SaleChangeService changes,
             AllocationRequestRepository requests,
             PlaceOrderHandler placing,
             Clock clock) {

@@ -2,8 +2,8 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.firstcome.upkeep.Pools;
-import com.winemall.order.orders.AnswerTimeouts;
+import com.winemall.firstcome.upkeep.PoolService;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.sales.core.rules.LockedOffer;
 import com.winemall.order.sales.core.rules.LockedSale;
 import com.winemall.order.sales.core.sale.Leftover;
@@ -40,14 +40,14 @@ public class RunSaleHandler {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    private final SaleChanges changes;
+    private final SaleChangeService changes;
     private final SaleRepository sales;
-    private final Pools pools;
-    private final AnswerTimeouts timeouts;
+    private final PoolService pools;
+    private final ResponseTimeoutPolicy timeouts;
     private final Clock clock;
 
     RunSaleHandler(
-            SaleChanges changes, SaleRepository sales, Pools pools, AnswerTimeouts timeouts, Clock clock) {
+            SaleChangeService changes, SaleRepository sales, PoolService pools, ResponseTimeoutPolicy timeouts, Clock clock) {
         this.changes = changes;
         this.sales = sales;
         this.pools = pools;

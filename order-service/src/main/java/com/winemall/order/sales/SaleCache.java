@@ -3,13 +3,13 @@ package com.winemall.order.sales;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.SalePaymentMethods;
+import com.winemall.order.orders.SalePaymentMethodLookup;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.database.pubsub.ChannelListener;
-import com.winemall.starter.database.pubsub.PostgresNotifications;
+import com.winemall.starter.database.pubsub.PostgresPubSub;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,18 +19,18 @@ import org.springframework.stereotype.Component;
 /// The sales that this instance has cached. All instances are notified of a change; if a
 /// notification is lost, the cache is outdated for at most two seconds.
 @Component
-public class SaleCache implements ChannelListener, SalePaymentMethods {
+public class SaleCache implements ChannelListener, SalePaymentMethodLookup {
 
     private static final String CHANNEL = "sale_changed";
     private static final int SALES_MAX = 10_000;
     private static final Duration REMEMBERED = Duration.ofSeconds(2);
 
     private final SaleRepository sales;
-    private final PostgresNotifications notifications;
+    private final PostgresPubSub notifications;
     private final Cache<SaleId, Optional<Offer>> known =
             Caffeine.newBuilder().maximumSize(SALES_MAX).expireAfterWrite(REMEMBERED).build();
 
-    SaleCache(SaleRepository sales, PostgresNotifications notifications) {
+    SaleCache(SaleRepository sales, PostgresPubSub notifications) {
         this.sales = sales;
         this.notifications = notifications;
     }

@@ -7,9 +7,9 @@ import org.springframework.stereotype.Component;
 @Component
 class SaleLifecycleJob implements PollingJob {
 
-    private final SaleChanges changes;
+    private final SaleChangeService changes;
 
-    SaleLifecycleJob(SaleChanges changes) {
+    SaleLifecycleJob(SaleChangeService changes) {
         this.changes = changes;
     }
 

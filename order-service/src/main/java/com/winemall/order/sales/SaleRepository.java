@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Stored sales. Only [SaleChanges] locks and writes them.
+/// Stored sales. Only [SaleChangeService] locks and writes them.
 public interface SaleRepository {
 
     /// Inserts a sale, or updates one that is locked.

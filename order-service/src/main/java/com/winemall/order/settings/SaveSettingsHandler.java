@@ -4,13 +4,13 @@ import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.order.SettingsChanged.NewBankAccount;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
 import com.winemall.starter.settings.SettingsReadModel;
@@ -44,8 +44,8 @@ class SaveSettingsHandler {
     private static final String NOTHING_SAVED = "{\"version\":0}";
 
     private final OrderRepository orders;
-    private final OrderBatches batches;
-    private final DataLosses dataLosses;
+    private final OrderChangeService batches;
+    private final DataLossService dataLosses;
     private final SettingsReadModel readModel;
     private final SettingsHistoryRepository history;
     private final SettingsRules rules;
@@ -56,8 +56,8 @@ class SaveSettingsHandler {
 
     SaveSettingsHandler(
             OrderRepository orders,
-            OrderBatches batches,
-            DataLosses dataLosses,
+            OrderChangeService batches,
+            DataLossService dataLosses,
             SettingsReadModel readModel,
             SettingsHistoryRepository history,
             SettingsRules rules,

@@ -23,7 +23,7 @@ import com.winemall.settings.LegalTexts;
 import com.winemall.settings.Section;
 import com.winemall.settings.SectionBuilder;
 import com.winemall.settings.ShopSettings;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.starter.web.Caller;
@@ -56,7 +56,7 @@ import tools.jackson.databind.json.JsonMapper;
 @RestController
 class SettingsController {
 
-    private final DataLosses dataLosses;
+    private final DataLossService dataLosses;
     private final SettingsReadModel readModel;
     private final SaveSettingsHandler saving;
     private final SettingsHistoryRepository history;
@@ -65,7 +65,7 @@ class SettingsController {
     private final Clock clock;
 
     SettingsController(
-            DataLosses dataLosses,
+            DataLossService dataLosses,
             SettingsReadModel readModel,
             SaveSettingsHandler saving,
             SettingsHistoryRepository history,

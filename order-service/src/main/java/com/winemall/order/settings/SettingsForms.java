@@ -325,7 +325,7 @@ final class SettingsForms {
                     String holder) {
 
         BankAccount account() {
-            if (AccountNumbers.isWrongIban(number)) {
+            if (AccountNumberValidator.isWrongIban(number)) {
                 throw ProblemException.invalid(
                         "value.account.number", "must be a valid IBAN, with nothing after it");
             }

@@ -2,7 +2,7 @@ package com.winemall.order.shop;
 
 import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.starter.LoadedAtStart;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.database.dataloss.HeartbeatTopicClient;
 import com.winemall.starter.database.dataloss.HeartbeatTopicClient.DataLossState;
 import com.winemall.starter.web.CommonProblem;
@@ -30,13 +30,13 @@ public class DataLossGate extends LoadedAtStart {
     private static final String SAGAS = "order-orchestrator";
     private static final String COUPONS = "coupon-service";
 
-    private final DataLosses own;
+    private final DataLossService own;
     private final HeartbeatTopicClient published;
     private final Map<String, DataLossState> others = new ConcurrentHashMap<>();
     private volatile boolean isFailing;
     private volatile boolean hasReadOthers;
 
-    DataLossGate(DataLosses own, HeartbeatTopicClient published) {
+    DataLossGate(DataLossService own, HeartbeatTopicClient published) {
         this.own = own;
         this.published = published;
     }

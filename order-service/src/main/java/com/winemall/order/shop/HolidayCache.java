@@ -1,7 +1,7 @@
 package com.winemall.order.shop;
 
 import com.winemall.starter.database.pubsub.ChannelListener;
-import com.winemall.starter.database.pubsub.PostgresNotifications;
+import com.winemall.starter.database.pubsub.PostgresPubSub;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,7 @@ public class HolidayCache implements ChannelListener {
 
     private final HolidayPlanRepository plans;
     private final PastHolidayRepository past;
-    private final PostgresNotifications notifications;
+    private final PostgresPubSub notifications;
     private final TransactionOperations transaction;
     private final Clock clock;
 
@@ -37,7 +37,7 @@ public class HolidayCache implements ChannelListener {
     HolidayCache(
             HolidayPlanRepository plans,
             PastHolidayRepository past,
-            PostgresNotifications notifications,
+            PostgresPubSub notifications,
             TransactionOperations transaction,
             Clock clock) {
         this.plans = plans;

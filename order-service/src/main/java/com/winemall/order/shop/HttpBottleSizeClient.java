@@ -1,7 +1,7 @@
 package com.winemall.order.shop;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.BottleSizeLookupApi;
 import com.winemall.starter.clients.api.BottleSizeLookupApi.BottleSize;
@@ -23,9 +23,9 @@ class HttpBottleSizeClient implements BottleSizeClient {
 
     private static final Logger log = LoggerFactory.getLogger(HttpBottleSizeClient.class);
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
-    HttpBottleSizeClient(ServiceClients clients) {
+    HttpBottleSizeClient(ServiceClientFactory clients) {
         this.clients = clients;
     }
 

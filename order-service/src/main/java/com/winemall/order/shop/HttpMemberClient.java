@@ -3,7 +3,7 @@ package com.winemall.order.shop;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.shop.MemberClient.Member;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AddresseeLookupApi;
 import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
@@ -41,9 +41,9 @@ class HttpMemberClient implements MemberClient, MemberDirectoryClient {
     /// the size limit of a request's body.
     private static final int ASKED_AT_ONCE = 500;
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
-    HttpMemberClient(ServiceClients clients) {
+    HttpMemberClient(ServiceClientFactory clients) {
         this.clients = clients;
     }
 

@@ -1,7 +1,7 @@
 package com.winemall.order.shop;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.SkuApi;
 import com.winemall.starter.web.CommonProblem;
@@ -22,9 +22,9 @@ class HttpSkuClient implements SkuClient {
 
     private static final Logger log = LoggerFactory.getLogger(HttpSkuClient.class);
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
-    HttpSkuClient(ServiceClients clients) {
+    HttpSkuClient(ServiceClientFactory clients) {
         this.clients = clients;
     }
 

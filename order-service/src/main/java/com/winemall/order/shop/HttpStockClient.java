@@ -1,7 +1,7 @@
 package com.winemall.order.shop;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.StockLookupApi;
 import com.winemall.starter.clients.api.StockLookupApi.UnclaimedUnits;
@@ -21,9 +21,9 @@ class HttpStockClient implements StockClient {
 
     private static final Logger log = LoggerFactory.getLogger(HttpStockClient.class);
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
-    HttpStockClient(ServiceClients clients) {
+    HttpStockClient(ServiceClientFactory clients) {
         this.clients = clients;
     }
 

@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.order.NoticedDataLoss;
 import com.winemall.starter.database.dataloss.DataLoss;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -28,12 +28,12 @@ public class ShippingStop {
     /// steps that are still under way.
     private static final Duration GRACE = AuditRule.PAYMENT_MATCHES_PROVIDER.grace();
 
-    private final DataLosses own;
+    private final DataLossService own;
     private final DataLossGate gate;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    ShippingStop(DataLosses own, DataLossGate gate, JdbcClient jdbc, Clock clock) {
+    ShippingStop(DataLossService own, DataLossGate gate, JdbcClient jdbc, Clock clock) {
         this.own = own;
         this.gate = gate;
         this.jdbc = jdbc;

@@ -15,7 +15,7 @@ import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
@@ -43,13 +43,13 @@ class BalancesIT {
 
     private final JdbcClient jdbc;
     private final RememberingProvider provider;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     @AutoClose private final Shop shop;
 
     BalancesIT(
             JdbcClient jdbc,
             RememberingProvider provider,
-            OrderBatches batches,
+            OrderChangeService batches,
             @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.provider = provider;

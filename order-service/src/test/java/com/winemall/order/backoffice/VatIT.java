@@ -12,7 +12,7 @@ import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.settings.SettingsReadModel;
@@ -53,14 +53,14 @@ class VatIT {
 
     private final SettingsReadModel settings;
     private final MoneyMovementRepository movements;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
 
     VatIT(
             SettingsReadModel settings,
             MoneyMovementRepository movements,
-            OrderBatches batches,
+            OrderChangeService batches,
             JdbcClient jdbc,
             @LocalServerPort int port) {
         this.settings = settings;

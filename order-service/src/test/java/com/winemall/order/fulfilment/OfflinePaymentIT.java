@@ -19,7 +19,7 @@ import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.ShortenedTimeouts;
-import com.winemall.order.orders.OrderLimits;
+import com.winemall.order.orders.OrderLimitPolicy;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
@@ -249,7 +249,7 @@ class OfflinePaymentIT {
 
     @Test
     void orders_of_a_sale_count_towards_the_limit_of_unpaid_bottles_unless_they_are_won(
-            @Autowired OrderLimits orderLimits, @Autowired OrderRepository orders) {
+            @Autowired OrderLimitPolicy orderLimits, @Autowired OrderRepository orders) {
         var first = shop.accepted();
         var second = shop.accepted();
         var limits = (ObjectNode) shop.admin.get("/api/settings").at("/settings/limits");

@@ -174,7 +174,7 @@ class LiveIT {
         var others = Stream.generate(shop::placed).limit(3).map(OrderId::toString).toList();
         shop.saga.cancel(longGone, CancelReason.STOCK_OUT);
         shop.customer.awaitStatus(longGone, "STOCK_OUT");
-        TestClock.RUNNING.advance(Feeds.RECENT);
+        TestClock.RUNNING.advance(FeedRegistry.RECENT);
         shop.accept(open);
         shop.saga.cancel(justEnded, CancelReason.STOCK_OUT);
         shop.customer.awaitStatus(justEnded, "STOCK_OUT");

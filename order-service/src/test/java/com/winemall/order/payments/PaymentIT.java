@@ -25,7 +25,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.ShortenedTimeouts;
-import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
@@ -166,7 +166,7 @@ class PaymentIT {
 
     @Test
     void a_late_outcome_from_before_the_payment_does_not_end_the_wait(
-            @Autowired OrderRepository orders, @Autowired OrderWatchers watchers) {
+            @Autowired OrderRepository orders, @Autowired OrderWatcherRegistry watchers) {
         var order = shop.accepted();
         var before = orders.find(order).orElseThrow();
         var answer = shop.startPaying(order, customer);

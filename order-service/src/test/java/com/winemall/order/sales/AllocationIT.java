@@ -24,9 +24,9 @@ import com.winemall.contracts.order.SaleNotice.AllocationOffered;
 import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
 import com.winemall.contracts.order.SaleNotice.RequestNotGranted;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.firstcome.batches.EntryBatches;
+import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.firstcome.pool.AdmissionAttempt;
-import com.winemall.firstcome.redis.Watermarks;
+import com.winemall.firstcome.redis.WatermarkTracker;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
@@ -268,7 +268,7 @@ class AllocationIT {
 
     @Test
     void a_customer_does_not_wait_for_another_one_who_is_taking_a_share(
-            @Autowired SaleChanges changes) {
+            @Autowired SaleChangeService changes) {
         plan(4, "");
         list(kim, 2, lee, 2);
 
@@ -277,32 +277,32 @@ class AllocationIT {
         assertThat(answer.orElseThrow().status()).isEqualTo(201);
     }
 
-    private EntryBatches.Replies send(Map<String, Object> batch) {
+    private EntryBatchHandler.Replies send(Map<String, Object> batch) {
         var json = JsonMapper.shared();
         var lines =
                 admin.withToken(null)
                         .asService()
                         .postForLines("/batches/entries", json.writeValueAsString(batch));
-        return json.readValue(lines.next(), EntryBatches.Replies.class);
+        return json.readValue(lines.next(), EntryBatchHandler.Replies.class);
     }
 
     @Test
     void the_entries_of_a_side_batch_share_a_commit_and_see_each_other(
-            @Autowired Watermarks watermarks) {
+            @Autowired WatermarkTracker watermarks) {
         plan(4, "");
         list(kim, 1, lee, 1);
         var entries =
                 Stream.of(kim, park, lee, kim)
                         .map(it -> Map.of("poolId", id.toString(), "token", as(it).token()))
                         .toList();
-        var watermark = new Watermarks.Watermark(UUID.randomUUID(), TestClock.now());
+        var watermark = new WatermarkTracker.Watermark(UUID.randomUUID(), TestClock.now());
 
         var first = send(Map.of("entries", entries, "watermark", watermark));
         watermarks.report(watermark, Duration.ZERO);
         var aside = send(Map.of("entries", entries));
 
         assertThat(first.replies())
-                .extracting(EntryBatches.Reply::waitsFor)
+                .extracting(EntryBatchHandler.Reply::waitsFor)
                 .containsOnly(AdmissionAttempt.Wait.SIDE_BATCH);
         assertThat(aside.replies())
                 .extracting(it -> it.response().status())
@@ -317,7 +317,7 @@ class AllocationIT {
     }
 
     @Test
-    void staff_wait_for_a_customer_who_is_taking_a_share(@Autowired SaleChanges changes) {
+    void staff_wait_for_a_customer_who_is_taking_a_share(@Autowired SaleChangeService changes) {
         plan(4, "");
         list(kim, 2);
         var isWaiting =

@@ -34,7 +34,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.redis.PoolScriptClient;
-import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.firstcome.upkeep.PoolService;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
@@ -1026,7 +1026,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_pool_that_settles_locks_its_event_first_like_one_that_grows(
-            @Autowired Pools pools, @Autowired TransactionOperations transaction) {
+            @Autowired PoolService pools, @Autowired TransactionOperations transaction) {
         var event = merchant.opened(plan().quantity(1));
         var id = event.value();
 

@@ -15,13 +15,13 @@ import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.starter.database.pubsub.ChannelListener;
-import com.winemall.starter.database.pubsub.PostgresNotifications;
+import com.winemall.starter.database.pubsub.PostgresPubSub;
 import com.winemall.test.BackendsInitializer;
 import com.winemall.test.ReplicatedPostgres;
 import com.winemall.test.TestClock;
@@ -71,10 +71,10 @@ class ReplicatedPostgresIT {
     private static final int WRITERS = 4;
 
     @Autowired private ReplicatedPostgres postgres;
-    @Autowired private OrderBatches batches;
+    @Autowired private OrderChangeService batches;
 
     @Autowired private TransactionOperations transaction;
-    @Autowired private PostgresNotifications notifications;
+    @Autowired private PostgresPubSub notifications;
     @Autowired private Probe probe;
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;

@@ -17,7 +17,7 @@ import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.payments.reconciliation.ReconciliationJob;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.database.dataloss.HeartbeatTopicClient;
 import com.winemall.starter.monitoring.ServerClock;
 import com.winemall.test.Backends;
@@ -231,7 +231,7 @@ class DataLossGateIT {
 
     @Test
     void a_new_instance_knows_the_data_losses_of_other_services_before_its_first_request(
-            @Autowired DataLosses own, @Autowired HeartbeatTopicClient published) throws Exception {
+            @Autowired DataLossService own, @Autowired HeartbeatTopicClient published) throws Exception {
         var starting = new DataLossGate(own, published);
         publish("product-service", true);
         try {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.clients.Instances;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -24,7 +24,7 @@ class HttpMemberClientTest {
     @AutoClose private final ScriptedServer users = new ScriptedServer();
     private final HttpMemberClient members =
             new HttpMemberClient(
-                    new ServiceClients(
+                    new ServiceClientFactory(
                             _ -> Instances.valueOf(users.url()), "key", RestClient.builder()));
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// All product fields that the merchant enters. Requests and files flatten them, and
-/// [ProductFields] parses them.
+/// [ProductFieldBinder] parses them.
 ///
 /// @param wine the public fields
 /// @param translations the translated texts

@@ -47,7 +47,7 @@ record ProductChange(ObjectNode fields) {
     /// Returns all fields of the changed product. A wine cannot have a year and be a blend of
     /// several years, so setting one ends the other.
     ObjectNode applyTo(NewProduct product) {
-        var changed = ProductFields.of(product);
+        var changed = ProductFieldBinder.of(product);
         if (makesBlend()) {
             changed.remove(VINTAGE);
         } else if (fields.hasNonNull(VINTAGE)) {

@@ -15,7 +15,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -65,12 +65,12 @@ class ProductController {
     private final ReviewStockHandler reviewing;
     private final DeleteProductHandler deleting;
     private final OpenOrderRepository openOrders;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
     private final TransactionOperations transaction;
     private final IdGenerator ids;
     private final Clock clock;
-    private final ProductFields fields;
-    private final ProductFields changedFields;
+    private final ProductFieldBinder fields;
+    private final ProductFieldBinder changedFields;
 
     ProductController(
             ProductUsageRepository usage,
@@ -81,7 +81,7 @@ class ProductController {
             ReviewStockHandler reviewing,
             DeleteProductHandler deleting,
             OpenOrderRepository openOrders,
-            Idempotency idempotency,
+            IdempotencyService idempotency,
             TransactionOperations transaction,
             IdGenerator ids,
             Clock clock,
@@ -99,7 +99,7 @@ class ProductController {
         this.transaction = transaction;
         this.ids = ids;
         this.clock = clock;
-        this.fields = new ProductFields(json, validator);
+        this.fields = new ProductFieldBinder(json, validator);
         this.changedFields = fields.strict();
     }
 
@@ -231,7 +231,7 @@ class ProductController {
     @PatchMapping("/{id}")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
-            content = @Content(schema = @Schema(ref = ProductSchemas.CHANGE)))
+            content = @Content(schema = @Schema(ref = ProductSchemaCustomizer.CHANGE)))
     ChangedProduct change(@PathVariable UUID id, @RequestBody ObjectNode body) {
         var productId = new ProductId(id);
         var change = new ProductChange(body);

@@ -2,19 +2,19 @@ package com.winemall.product.imports;
 
 import com.winemall.product.ProductProblem;
 import com.winemall.product.imports.columns.WineListLayout;
-import com.winemall.product.imports.columns.WineLists;
+import com.winemall.product.imports.columns.WineListReader;
 import com.winemall.product.imports.plan.ImportPreview;
 import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.RemarkedRow;
 import com.winemall.spreadsheets.ColumnChoice;
-import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -47,19 +47,19 @@ class ImportController {
     private static final String FILE = MediaType.APPLICATION_OCTET_STREAM_VALUE;
 
     private final ImportedWineRepository imported;
-    private final WineLists lists;
-    private final ColumnChoices choices;
-    private final ImportProducts importing;
+    private final WineListReader lists;
+    private final ColumnChoiceService choices;
+    private final ImportProductsHandler importing;
     private final BackgroundImportJob jobs;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
 
     ImportController(
             ImportedWineRepository imported,
-            WineLists lists,
-            ColumnChoices choices,
-            ImportProducts importing,
+            WineListReader lists,
+            ColumnChoiceService choices,
+            ImportProductsHandler importing,
             BackgroundImportJob jobs,
-            Idempotency idempotency) {
+            IdempotencyService idempotency) {
         this.imported = imported;
         this.lists = lists;
         this.choices = choices;
@@ -78,7 +78,7 @@ class ImportController {
     @RolesAllowed("ADMIN")
     @PostMapping(path = "/columns", consumes = FILE)
     FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
-        return choices.preview(WineListLayout.LAYOUT, WineLists.sheet(file), choice);
+        return choices.preview(WineListLayout.LAYOUT, WineListReader.sheet(file), choice);
     }
 
     /// @param answers the answers to import questions, as `id:value,id:value`

@@ -1,7 +1,7 @@
 package com.winemall.product.imports;
 
 import com.winemall.product.ProductProblem;
-import com.winemall.product.imports.columns.WineLists;
+import com.winemall.product.imports.columns.WineListReader;
 import com.winemall.product.imports.plan.ImportResult;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.spreadsheets.CsvWriter;
@@ -10,7 +10,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -35,15 +35,15 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 class ProductFileController {
 
     private final ProductSheet sheet;
-    private final WineLists lists;
-    private final ImportProducts importing;
-    private final Idempotency idempotency;
+    private final WineListReader lists;
+    private final ImportProductsHandler importing;
+    private final IdempotencyService idempotency;
 
     ProductFileController(
             ProductSheet sheet,
-            WineLists lists,
-            ImportProducts importing,
-            Idempotency idempotency) {
+            WineListReader lists,
+            ImportProductsHandler importing,
+            IdempotencyService idempotency) {
         this.lists = lists;
         this.sheet = sheet;
         this.importing = importing;

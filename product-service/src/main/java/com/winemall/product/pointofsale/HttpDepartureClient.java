@@ -1,6 +1,6 @@
 package com.winemall.product.pointofsale;
 
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.DepartureLookupApi;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
@@ -21,9 +21,9 @@ class HttpDepartureClient implements DepartureClient {
 
     private static final Logger log = LoggerFactory.getLogger(HttpDepartureClient.class);
 
-    private final ServiceClients clients;
+    private final ServiceClientFactory clients;
 
-    HttpDepartureClient(ServiceClients clients) {
+    HttpDepartureClient(ServiceClientFactory clients) {
         this.clients = clients;
     }
 

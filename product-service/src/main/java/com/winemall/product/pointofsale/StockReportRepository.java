@@ -33,8 +33,8 @@ class StockReportRepository {
         return (kind == UpdateKind.COUNT ? "count/" : "till/") + report.reference();
     }
 
-    NumberedWines winesWith(List<WineNumber> numbers) {
-        return new NumberedWines(
+    WineMatcher winesWith(List<WineNumber> numbers) {
+        return new WineMatcher(
                 jdbc.sql(
                                 """
                                 select id, coalesce(sku, '') as sku, coalesce(barcode, '') as barcode, pack_size,
@@ -47,7 +47,7 @@ class StockReportRepository {
                         .param("ids", texts(numbers, WineNumber::id))
                         .param("skus", texts(numbers, WineNumber::skuKey))
                         .param("barcodes", texts(numbers, WineNumber::barcodeKey))
-                        .query(RecordMapper.of(NumberedWines.Candidate.class))
+                        .query(RecordMapper.of(WineMatcher.Candidate.class))
                         .list());
     }
 

@@ -3,7 +3,7 @@ package com.winemall.product.pointofsale;
 import com.winemall.contracts.ProductId;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.ColumnChoice;
-import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
@@ -42,13 +42,13 @@ class StockUpdateController {
     private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
 
     private final UpdateStockHandler updating;
-    private final ColumnChoices choices;
+    private final ColumnChoiceService choices;
     private final CurrentSettings settings;
     private final Clock clock;
 
     StockUpdateController(
             UpdateStockHandler updating,
-            ColumnChoices choices,
+            ColumnChoiceService choices,
             CurrentSettings settings,
             Clock clock) {
         this.updating = updating;

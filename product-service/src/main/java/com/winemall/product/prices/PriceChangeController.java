@@ -8,7 +8,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -40,13 +40,13 @@ class PriceChangeController {
 
     private final PriceChangeRepository changes;
     private final PriceChangeQueryRepository queries;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
     private final IdGenerator ids;
 
     PriceChangeController(
             PriceChangeRepository changes,
             PriceChangeQueryRepository queries,
-            Idempotency idempotency,
+            IdempotencyService idempotency,
             IdGenerator ids) {
         this.changes = changes;
         this.queries = queries;

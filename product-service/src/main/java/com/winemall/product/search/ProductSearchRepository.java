@@ -49,10 +49,10 @@ class ProductSearchRepository {
                     .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private final JdbcClient jdbc;
-    private final ProductFilters filters;
+    private final ProductFilterBuilder filters;
     private final ProductQueryRepository queries;
 
-    ProductSearchRepository(JdbcClient jdbc, ProductFilters filters, ProductQueryRepository queries) {
+    ProductSearchRepository(JdbcClient jdbc, ProductFilterBuilder filters, ProductQueryRepository queries) {
         this.jdbc = jdbc;
         this.filters = filters;
         this.queries = queries;
@@ -64,7 +64,7 @@ class ProductSearchRepository {
 
     /// The details are read only for the products of the page.
     ///
-    /// @param forStaff whether the caller is staff; see [ProductFilters#select]
+    /// @param forStaff whether the caller is staff; see [ProductFilterBuilder#select]
     FoundProducts find(ProductSearch search, boolean forStaff, Paging paging, Instant now) {
         var selection = filters.select(search, forStaff, null, now);
         Map<String, @Nullable Object> parameters = new HashMap<>(selection.parameters());

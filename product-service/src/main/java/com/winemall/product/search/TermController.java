@@ -35,7 +35,7 @@ class TermController {
 
     private final ProductSearchRepository finder;
     private final SearchIndexRepository index;
-    private final ProductFilters filters;
+    private final ProductFilterBuilder filters;
     private final FacetRepository facets;
 
     private final TermCache currentTerms;
@@ -44,7 +44,7 @@ class TermController {
     TermController(
             ProductSearchRepository finder,
             SearchIndexRepository index,
-            ProductFilters filters,
+            ProductFilterBuilder filters,
             FacetRepository facets,
             TermCache currentTerms,
             Clock clock) {

@@ -15,10 +15,10 @@ public class CorrectStockHandler {
     private static final Logger log = LoggerFactory.getLogger(CorrectStockHandler.class);
 
     private final MovementAuthorRepository authors;
-    private final StockChanges changes;
+    private final StockChangeService changes;
     private final IdGenerator ids;
 
-    CorrectStockHandler(MovementAuthorRepository authors, StockChanges changes, IdGenerator ids) {
+    CorrectStockHandler(MovementAuthorRepository authors, StockChangeService changes, IdGenerator ids) {
         this.authors = authors;
         this.changes = changes;
         this.ids = ids;

@@ -17,10 +17,10 @@ public class ReceiveStockHandler {
     private static final Logger log = LoggerFactory.getLogger(ReceiveStockHandler.class);
 
     private final StockRepository stocks;
-    private final StockChanges changes;
+    private final StockChangeService changes;
     private final OfferItemRepository items;
 
-    ReceiveStockHandler(StockRepository stocks, StockChanges changes, OfferItemRepository items) {
+    ReceiveStockHandler(StockRepository stocks, StockChangeService changes, OfferItemRepository items) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

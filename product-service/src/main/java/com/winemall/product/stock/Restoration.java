@@ -23,7 +23,7 @@ final class Restoration {
     private final Map<ProductId, Stock> stocks;
     private final Allotments allotments;
     private final OrderHolds holds;
-    private final Returns returns;
+    private final ReturnRules returns;
     private final List<StockMovement> movements;
     private final List<OrderLine> sold = new ArrayList<>();
     private final List<OrderLine> takenBack = new ArrayList<>();
@@ -37,7 +37,7 @@ final class Restoration {
             Map<ProductId, Stock> stocks,
             Allotments allotments,
             OrderHolds holds,
-            Returns returns,
+            ReturnRules returns,
             List<StockMovement> movements) {
         this.command = command;
         this.now = now;
@@ -132,7 +132,7 @@ final class Restoration {
         note(sold, line, units);
     }
 
-    /// Unlike [Returns], this does not fill the backorders, which would take the units.
+    /// Unlike [ReturnRules], this does not fill the backorders, which would take the units.
     private void displace(Stock stock, Hold hold) {
         if (hold.state() instanceof State.Held) {
             holds.put(hold.to(new State.Released()));

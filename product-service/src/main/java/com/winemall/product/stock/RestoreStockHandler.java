@@ -15,12 +15,12 @@ import org.springframework.transaction.support.TransactionOperations;
 public class RestoreStockHandler {
 
     private final StockRepository stocks;
-    private final StockChanges changes;
+    private final StockChangeService changes;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     RestoreStockHandler(
-            StockRepository stocks, StockChanges changes, TransactionOperations transaction, Clock clock) {
+            StockRepository stocks, StockChangeService changes, TransactionOperations transaction, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.transaction = transaction;

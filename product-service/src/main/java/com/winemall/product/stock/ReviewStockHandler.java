@@ -12,9 +12,9 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 public class ReviewStockHandler {
 
-    private final StockChanges changes;
+    private final StockChangeService changes;
 
-    ReviewStockHandler(StockChanges changes) {
+    ReviewStockHandler(StockChangeService changes) {
         this.changes = changes;
     }
 

@@ -18,11 +18,11 @@ public class SellAtCounterHandler {
     private static final Logger log = LoggerFactory.getLogger(SellAtCounterHandler.class);
 
     private final StockRepository stocks;
-    private final StockChanges changes;
+    private final StockChangeService changes;
     private final OfferItemRepository items;
     private final Clock clock;
 
-    SellAtCounterHandler(StockRepository stocks, StockChanges changes, OfferItemRepository items, Clock clock) {
+    SellAtCounterHandler(StockRepository stocks, StockChangeService changes, OfferItemRepository items, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

@@ -56,9 +56,9 @@ public final class StockBatch {
     private final SaleStock saleStock;
     private final OrderHolds holds;
     private final BackorderQueue backorders;
-    private final Reservations reservations;
+    private final ReservationRules reservations;
     private final Shortages shortages;
-    private final Returns returns;
+    private final ReturnRules returns;
     private final List<StockMovement> movements = new ArrayList<>();
 
     /// @param now the time of all changes
@@ -82,9 +82,9 @@ public final class StockBatch {
         this.backorders = new BackorderQueue(shortages, now, this.holds, this.earmarks);
         this.saleStock =
                 new SaleStock(this.stocks, this.allotments, this.earmarks, shortages, backorders);
-        this.reservations = new Reservations(now, this.stocks, this.allotments, this.holds);
+        this.reservations = new ReservationRules(now, this.stocks, this.allotments, this.holds);
         this.returns =
-                new Returns(this.stocks, this.allotments, this.holds, this.backorders, movements);
+                new ReturnRules(this.stocks, this.allotments, this.holds, this.backorders, movements);
         stocks.forEach(stock -> this.stocks.put(stock.productId(), stock));
         expired.forEach(hold -> returns.giveBack(hold, hold.quantity()));
         this.stocks.values().forEach(backorders::serve);

@@ -35,11 +35,11 @@ public class StockCommandHandler {
     private static final Logger log = LoggerFactory.getLogger(StockCommandHandler.class);
 
     private final StockRepository stocks;
-    private final StockChanges changes;
+    private final StockChangeService changes;
     private final OfferItemRepository items;
     private final Clock clock;
 
-    StockCommandHandler(StockRepository stocks, StockChanges changes, OfferItemRepository items, Clock clock) {
+    StockCommandHandler(StockRepository stocks, StockChangeService changes, OfferItemRepository items, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

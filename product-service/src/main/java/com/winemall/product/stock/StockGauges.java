@@ -1,7 +1,7 @@
 package com.winemall.product.stock;
 
 import com.winemall.product.stock.StockRepository.Holds;
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -19,10 +19,10 @@ class StockGauges {
 
     private final Supplier<Holds> latest;
 
-    StockGauges(StockRepository stocks, Clock clock, PolledGauges gauges, MeterRegistry meters) {
+    StockGauges(StockRepository stocks, Clock clock, GaugePoller gauges, MeterRegistry meters) {
         this.latest =
                 gauges.poll(
-                        PolledGauges.INTERVAL,
+                        GaugePoller.INTERVAL,
                         new Holds(0, 0, 0, 0, null),
                         () -> {
                             var now = clock.instant();

@@ -12,10 +12,10 @@ import org.springframework.stereotype.Component;
 class StockSweepJob implements PollingJob {
 
     private final StockRepository stocks;
-    private final StockChanges changes;
+    private final StockChangeService changes;
     private final Clock clock;
 
-    StockSweepJob(StockRepository stocks, StockChanges changes, Clock clock) {
+    StockSweepJob(StockRepository stocks, StockChangeService changes, Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.clock = clock;

@@ -3,7 +3,7 @@ package com.winemall.product.pointofsale;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.starter.clients.Instances;
-import com.winemall.starter.clients.ServiceClients;
+import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.web.ProblemException;
 import java.time.Instant;
 import java.util.Set;
@@ -16,7 +16,7 @@ class HttpDepartureClientTest {
     @Test
     void a_count_is_refused_while_order_service_does_not_answer() {
         var clients =
-                new ServiceClients(
+                new ServiceClientFactory(
                         _ -> Instances.valueOf("http://127.0.0.1:1"), "key", RestClient.builder());
         var departures = new HttpDepartureClient(clients);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductServiceTest;
-import com.winemall.product.catalogue.ProductFields;
+import com.winemall.product.catalogue.ProductFieldBinder;
 import com.winemall.product.catalogue.ProductWriter;
 import com.winemall.product.catalogue.ProductsStored;
 import com.winemall.starter.web.Paging;
@@ -39,7 +39,7 @@ class SampleShopSearchIT {
     private final ProductSearchRepository finder;
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final ProductFields fields;
+    private final ProductFieldBinder fields;
     private final Map<ProductId, String> keys = new HashMap<>();
 
     SampleShopSearchIT(
@@ -52,7 +52,7 @@ class SampleShopSearchIT {
         this.finder = finder;
         this.jdbc = jdbc;
         this.json = json;
-        this.fields = new ProductFields(json, validator);
+        this.fields = new ProductFieldBinder(json, validator);
     }
 
     @BeforeEach

@@ -33,7 +33,7 @@ public final class Caches {
         settings.stop();
         settings.start();
         invalidate(gateway.getBean(MicroCache.class), "answers", "recent");
-        invalidate(gateway.getBean("htmlDocuments"), "written");
+        invalidate(gateway.getBean("htmlDocumentRenderer"), "written");
     }
 
     /// Waits until all services use the settings that were saved last.

@@ -1,6 +1,6 @@
 package com.winemall.shop;
 
-import com.winemall.allinone.Services;
+import com.winemall.allinone.ServiceLauncher;
 import com.winemall.embedded.FreePorts;
 import com.winemall.simulators.SimulatorsApplication;
 import com.winemall.starter.clients.ShopService;
@@ -36,18 +36,18 @@ final class Programs implements AutoCloseable {
     private final Path data = temporaryDirectory();
     private final List<ConfigurableApplicationContext> simulators;
     private final List<ApplicationContext> contexts = new CopyOnWriteArrayList<>();
-    private final Services services;
+    private final ServiceLauncher services;
 
     /// Returns when all programs have started.
     ///
     /// @throws IllegalStateException if a service does not start
     Programs() {
-        Services.prepareJvm();
+        ServiceLauncher.prepareJvm();
         // The servers and the simulators start at the same time, because each takes seconds.
         var kafka = CompletableFuture.supplyAsync(Backends.get()::kafkaServers);
         var redis = CompletableFuture.supplyAsync(Backends.get()::redisPort);
         simulators = SIMULATORS.stream().map(this::startSimulator).toList();
-        services = new Services(serviceArguments(kafka.join(), redis.join()), this::prepareService);
+        services = new ServiceLauncher(serviceArguments(kafka.join(), redis.join()), this::prepareService);
         startServices();
     }
 

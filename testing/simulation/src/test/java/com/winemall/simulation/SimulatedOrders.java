@@ -352,7 +352,7 @@ final class SimulatedOrders implements SimulatedService {
                 });
     }
 
-    /// As `OrderBatches`.
+    /// As `OrderChangeService`.
     private Following transaction(List<Order> locked, Consumer<OrderBatch> rules) {
         var sources =
                 new OrderBatch.Sources(

@@ -6,7 +6,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
-import com.winemall.order.sales.core.sale.ReleasePools;
+import com.winemall.order.sales.core.sale.ReleasePoolService;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.simulation.SimulatedService.Following;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.UUID;
 /// What a release can rely on from `libs/first-come`, which has a model and tests of its own: the
 /// pool admits no more than it has, stores its admissions some time later, closes by itself, and
 /// reports when the last admission is stored.
-final class SimulatedPool implements ReleasePools {
+final class SimulatedPool implements ReleasePoolService {
 
     private final SimulatedOrders orders;
     private final SimulatedSale sale;

@@ -158,12 +158,12 @@ final class SimulatedSale implements SimulatedService {
         return changeOffer(offer -> offer.items().forEach(rule));
     }
 
-    /// As `SaleChanges.change`.
+    /// As `SaleChangeService.change`.
     Following change(SimulatedItem item, Consumer<LockedSale> rule) {
         return changeOffer(offer -> rule.accept(offer.item(item.id())));
     }
 
-    /// As `SaleChanges.changeOffer`.
+    /// As `SaleChangeService.changeOffer`.
     Following changeOffer(Consumer<LockedOffer> rule) {
         var offer = new LockedOffer(offer(), this::item, context());
         rule.accept(offer);
@@ -198,7 +198,7 @@ final class SimulatedSale implements SimulatedService {
         return following.and(store(it -> offer.item(it.id()).effects()));
     }
 
-    /// As `SaleChanges.changeShare`.
+    /// As `SaleChangeService.changeShare`.
     Following changeShare(CustomerId customer, Consumer<LockedShare> rule) {
         var locked = new LockedShares(offer(), id -> item(id).holdingsOf(customer), context());
         rule.accept(locked.of(customer));

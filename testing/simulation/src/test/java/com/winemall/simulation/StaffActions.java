@@ -358,7 +358,7 @@ final class StaffActions {
         }
     }
 
-    /// As `OrdersInDoubt`.
+    /// As `OrderInDoubtService`.
     private static void setInDoubt(Turn turn, boolean inDoubt) {
         turn.change(it -> {
             it.holds().setInDoubt(inDoubt);

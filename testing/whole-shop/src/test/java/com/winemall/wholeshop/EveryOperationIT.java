@@ -3,7 +3,7 @@ package com.winemall.wholeshop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import java.io.IOException;
 import java.net.URI;
@@ -103,7 +103,7 @@ class EveryOperationIT {
 
     private Things newThings() {
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var customer = Customers.make(1, MALL.admin()).getFirst();
+        var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
         var wine = offers.wine("Random", 100);
         var lines = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 2)));
         var order =

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
@@ -54,7 +54,7 @@ class FailoverIT {
     void open() {
         // After PostgreSQL has restarted, a service can still refuse a call with a dead connection.
         offers = new OfferClient(MALL.client().patient(), MALL.admin());
-        customers = Customers.make(10, MALL.admin());
+        customers = CustomerFactory.make(10, MALL.admin());
     }
 
     @AfterEach

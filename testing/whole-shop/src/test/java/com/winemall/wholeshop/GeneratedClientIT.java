@@ -4,7 +4,7 @@ import static com.winemall.wholeshop.OpenMall.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.yaml.snakeyaml.nodes.Tag.TIMESTAMP;
 
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import com.winemall.wholeshop.GeneratedClient.UnknownFields;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class GeneratedClientIT {
     void a_client_made_by_openapi_generator_places_orders_and_reads_their_pages(
             @TempDir Path client) throws Exception {
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var customer = Customers.make(1, MALL.admin()).getFirst();
+        var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
 
         new GeneratedClient(DOCUMENT, client, SHOP)
                 .assertOrdersAndLists(offers, customer, UnknownFields.FAIL);
@@ -50,7 +50,7 @@ class GeneratedClientIT {
             @TempDir Path client) throws Exception {
         var generated = new GeneratedClient(DOCUMENT, client, SHOP);
         generated.generate("Cancellation:Entry:Event:Product:Refund");
-        var customer = Customers.make(1, MALL.admin()).getFirst().accessToken();
+        var customer = CustomerFactory.make(1, MALL.admin()).getFirst().accessToken();
 
         var output =
                 generated.run(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
@@ -65,7 +65,7 @@ class KafkaFaultsIT {
         var offers = new OfferClient(mall, MALL.admin());
         var wine = offers.wine("Lost", 1_000);
         var sixPack = offers.wine("Lost case", 10, Map.of("packSize", 6));
-        var customers = Customers.make(4, MALL.admin());
+        var customers = CustomerFactory.make(4, MALL.admin());
         var collecting = customers.get(0);
         var wealthy = customers.get(1);
         var moving = customers.get(2);
@@ -180,7 +180,7 @@ class KafkaFaultsIT {
         var before = LEDGER.totals();
         var offers = new OfferClient(mall, MALL.admin());
         var wine = offers.wine("Replayed", 1_000);
-        var customers = Customers.make(3, MALL.admin());
+        var customers = CustomerFactory.make(3, MALL.admin());
         var buyer = customers.getFirst();
         var leaving = signUp();
         shipAndRefund(paidOrder(buyer, wine, 100), buyer, wine);

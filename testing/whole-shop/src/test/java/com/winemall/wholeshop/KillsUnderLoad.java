@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
@@ -259,7 +259,7 @@ abstract class KillsUnderLoad {
             String other) {
 
         static Crowd gather() {
-            var customers = Customers.make(CUSTOMERS, admin);
+            var customers = CustomerFactory.make(CUSTOMERS, admin);
             var offers = new OfferClient(mall, admin);
             var campaign = offers.campaign("Crowd", CUSTOMERS);
             var coupons =
@@ -401,7 +401,7 @@ abstract class KillsUnderLoad {
             var wine = new OfferClient(mall, admin).wine("To be paid", 100_000);
             var body = Map.<String, Object>of("lines", List.of(Crowd.line(wine)));
             Map<String, Customer> orders = new HashMap<>();
-            for (var customer : Customers.make(CUSTOMERS, admin)) {
+            for (var customer : CustomerFactory.make(CUSTOMERS, admin)) {
                 for (int i = 0; i < TO_PAY_EACH; i++) {
                     orders.put(Crowd.place(customer, body), customer);
                 }

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedResponseException;
-import com.winemall.local.command.Scaling;
-import com.winemall.local.command.Starting;
-import com.winemall.local.command.Stopping;
+import com.winemall.local.command.ServiceScaler;
+import com.winemall.local.command.PartStarter;
+import com.winemall.local.command.PartStopper;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;
@@ -101,12 +101,12 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
         return parts().find(name).orElseThrow();
     }
 
-    Starting starting() {
-        return new Starting(home(), OUT);
+    PartStarter starting() {
+        return new PartStarter(home(), OUT);
     }
 
-    Scaling scaling() {
-        return new Scaling(home(), parts(), OUT);
+    ServiceScaler scaling() {
+        return new ServiceScaler(home(), parts(), OUT);
     }
 
     MallClient client() {
@@ -172,11 +172,11 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
         /// Restarts the services in one process, or each in its own, if necessary.
         void serve(boolean oneProcess) {
             if (oneProcess == parts.areSeparate()) {
-                Stopping.stopServices(parts);
+                PartStopper.stopServices(parts);
                 parts = parts(oneProcess);
             }
             parts.offerAll();
-            new Starting(home, OUT).start(parts.all());
+            new PartStarter(home, OUT).start(parts.all());
         }
 
         private Parts parts(boolean oneProcess) {
@@ -198,7 +198,7 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
 
         @Override
         public void close() {
-            Stopping.stopAll(parts);
+            PartStopper.stopAll(parts);
         }
     }
 }

@@ -12,8 +12,8 @@ import com.winemall.local.bench.Choice;
 import com.winemall.local.bench.RecordedVisit;
 import com.winemall.local.bench.Sale;
 import com.winemall.local.client.Addresses;
-import com.winemall.local.client.Customers;
-import com.winemall.local.client.Customers.Login;
+import com.winemall.local.client.CustomerFactory;
+import com.winemall.local.client.CustomerFactory.Login;
 import com.winemall.local.client.OfferClient;
 import com.winemall.pages.Chromium;
 import java.net.URI;
@@ -53,7 +53,7 @@ class RealPageIT {
     @BeforeEach
     void record(Page page) {
         offers = new OfferClient(MALL.client(), MALL.admin());
-        var logins = Customers.withLogins(2, 2, MALL.admin());
+        var logins = CustomerFactory.withLogins(2, 2, MALL.admin());
         real = logins.get(0);
         generated = logins.get(1);
         page.onRequest(request -> {
@@ -125,7 +125,7 @@ class RealPageIT {
                 const parse = JSON.parse;
                 JSON.parse = (text) => parse(text.replace('"status":"SOLD_OUT"', '"status":"OPEN"'));
                 """);
-        var winner = Customers.make(1, MALL.admin()).getFirst();
+        var winner = CustomerFactory.make(1, MALL.admin()).getFirst();
         MALL.client()
                 .post("/api/events/" + sale.id() + "/entries", winner.accessToken(), Map.of())
                 .expect(201);

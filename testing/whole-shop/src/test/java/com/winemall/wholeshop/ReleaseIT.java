@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient.Answer;
 import com.winemall.local.client.OfferClient;
@@ -49,7 +49,7 @@ class ReleaseIT {
                         start.plusSeconds(60).toString());
         var id = post("/api/events", plan).expect(201).body().get("id").asString();
         var event = "/api/events/" + id;
-        var customers = Customers.make(2, MALL.admin());
+        var customers = CustomerFactory.make(2, MALL.admin());
         var first = customers.getFirst();
         var waitlisted = customers.getLast();
 
@@ -134,7 +134,7 @@ class ReleaseIT {
         var event =
                 "/api/events/" + post("/api/events", plan).expect(201).body().get("id").asString();
         post(event + "/open", Map.of()).expect(200);
-        var customer = Customers.make(1, MALL.admin()).getFirst();
+        var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
         var order = payable(enter(event, customer).expect(201).body());
         MALL.client()
                 .post(

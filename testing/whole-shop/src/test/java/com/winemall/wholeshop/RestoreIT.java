@@ -5,9 +5,9 @@ import static com.winemall.wholeshop.OpenMall.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
-import com.winemall.local.command.Stopping;
+import com.winemall.local.command.PartStopper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ class RestoreIT {
             throws IOException, SQLException {
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Restored", 1_000_000);
-        var customers = Customers.make(50, MALL.admin());
+        var customers = CustomerFactory.make(50, MALL.admin());
         var customer = customers.getFirst();
         var coupon = offers.claim(offers.campaign("Restored", 1), customer);
         try (var backups = new PostgresBackups(directory);
@@ -130,7 +130,7 @@ class RestoreIT {
 
     /// Leaves an empty PostgreSQL running, and the services stopped.
     private static void loseDisks() throws IOException {
-        Stopping.stopServices(MALL.parts());
+        PartStopper.stopServices(MALL.parts());
         for (var server : List.of("postgres", "kafka", "redis")) {
             MALL.part(server).stop();
             var disk = MALL.home().data().resolve(server);

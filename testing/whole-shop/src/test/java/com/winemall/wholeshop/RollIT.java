@@ -6,7 +6,7 @@ import static com.winemall.wholeshop.OpenMall.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Parts;
 import java.time.Duration;
@@ -77,7 +77,7 @@ class RollIT {
 
     private SteadyOrders begin() {
         wine = new OfferClient(MALL.client(), MALL.admin()).wine("Rolled", 1_000_000);
-        var customers = Customers.make(CUSTOMERS, MALL.admin());
+        var customers = CustomerFactory.make(CUSTOMERS, MALL.admin());
         var orders = SteadyOrders.begin(MALL.client(), customers, wine, RATE);
         await().atMost(TIMEOUT).until(() -> orders.placed().size() >= BEFORE);
         return orders;

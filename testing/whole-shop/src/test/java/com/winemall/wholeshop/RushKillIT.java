@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient.Answer;
 import com.winemall.local.client.OfferClient;
 import java.io.IOException;
@@ -95,7 +95,7 @@ class RushKillIT {
     @ParameterizedTest
     @MethodSource("blows")
     void confirmed_admissions_survive_the_kill_of_any_part(Blow blow) throws InterruptedException {
-        var customers = Customers.make(CROWD, MALL.admin());
+        var customers = CustomerFactory.make(CROWD, MALL.admin());
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Rushed", UNITS);
         var event = "/api/events/" + offers.event("Rush", wine, UNITS, Map.of("waitingLine", true));

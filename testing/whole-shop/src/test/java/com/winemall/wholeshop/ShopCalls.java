@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
@@ -48,7 +48,7 @@ final class ShopCalls {
     ShopCalls(MallClient client) {
         this.client = client;
         logIn();
-        this.customers = Customers.make(CUSTOMERS, admin).iterator();
+        this.customers = CustomerFactory.make(CUSTOMERS, admin).iterator();
     }
 
     /// Gets a new token for the administrator, which also counts as a recent login.

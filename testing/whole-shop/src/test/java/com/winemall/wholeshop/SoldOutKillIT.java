@@ -4,7 +4,7 @@ import static com.winemall.wholeshop.OpenMall.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
 import com.winemall.local.client.OfferClient;
@@ -65,13 +65,13 @@ class SoldOutKillIT {
 
     @Test
     void no_winner_is_told_sold_out_and_a_returned_bottle_is_sold_once() throws IOException {
-        var winners = Customers.make(BOTTLES, MALL.admin());
-        var losers = Customers.make(LOSERS, MALL.admin());
+        var winners = CustomerFactory.make(BOTTLES, MALL.admin());
+        var losers = CustomerFactory.make(LOSERS, MALL.admin());
         var orders = outcomes(click(winners));
         assertThat(orders).doesNotHaveDuplicates().doesNotContain("SOLD_OUT");
         // A gateway that has just started would need longer than a batch's timeout to queue a
         // crowd.
-        assertThat(outcomes(click(Customers.make(LOSERS, MALL.admin())))).containsOnly("SOLD_OUT");
+        assertThat(outcomes(click(CustomerFactory.make(LOSERS, MALL.admin())))).containsOnly("SOLD_OUT");
 
         var first = rush(losers, winners);
 

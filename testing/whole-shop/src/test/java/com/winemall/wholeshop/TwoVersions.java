@@ -4,8 +4,8 @@ import static com.winemall.wholeshop.OpenMall.OUT;
 import static com.winemall.wholeshop.OpenMall.eventually;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.winemall.local.command.Starting;
-import com.winemall.local.command.Stopping;
+import com.winemall.local.command.PartStarter;
+import com.winemall.local.command.PartStopper;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;
@@ -32,7 +32,7 @@ final class TwoVersions implements AutoCloseable {
     private final Parts present = new Parts(home, SETTINGS, false);
     private final Parts previous =
             new Parts(new MallHome(PROJECT, PREVIOUS_BUILD, DIRECTORY), SETTINGS, false);
-    private final Starting starting = new Starting(home, OUT);
+    private final PartStarter starting = new PartStarter(home, OUT);
 
     /// Starts the previous release with empty databases.
     void startPrevious() {
@@ -96,6 +96,6 @@ final class TwoVersions implements AutoCloseable {
 
     @Override
     public void close() {
-        Stopping.stopAll(present);
+        PartStopper.stopAll(present);
     }
 }

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.local.client.Addresses;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.pages.Chromium;
 import java.io.IOException;
@@ -252,7 +252,7 @@ final class UnfinishedWork {
     }
 
     Rest loginAndApiKey() {
-        var member = Customers.withLogins(1, 1, shop.admin()).getFirst();
+        var member = CustomerFactory.withLogins(1, 1, shop.admin()).getFirst();
         var till = Map.of("name", "Till", "roles", List.of("CELLAR"));
         var key = shop.post("/api/keys", till).expect(201).body().get("key").asString();
         var wine = shop.offers().wine("At the counter", 2);
@@ -316,7 +316,7 @@ final class UnfinishedWork {
 
     /// A customer adds a passkey, and waits on the page of a release that opens after the update.
     Rest openPageWithPasskey(Page page) {
-        var member = Customers.withLogins(1, 0, shop.admin()).getFirst();
+        var member = CustomerFactory.withLogins(1, 0, shop.admin()).getFirst();
         var tomorrow = Instant.now().plus(Duration.ofDays(1));
         var wine = shop.offers().wine("Awaited", 1);
         var release = shop.offers().plannedEvent("Awaited", wine, 1, tomorrow, Map.of());

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.microsoft.playwright.Page;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.command.CommandFailedException;
 import com.winemall.pages.Chromium;
@@ -113,7 +113,7 @@ class UpdateIT {
 
     private void beginOrders() {
         var wine = shop.offers().wine("Steady", 1_000_000);
-        var customers = Customers.make(STEADY_CUSTOMERS, shop.admin());
+        var customers = CustomerFactory.make(STEADY_CUSTOMERS, shop.admin());
         orders = SteadyOrders.begin(client, customers, wine, ORDERS_PER_SECOND);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Parts;
 import com.winemall.wholeshop.monitoring.Watched;
@@ -92,7 +92,7 @@ class WatchingIT {
     /// @return its id
     static String buy(OpenMall mall, Map<String, String> headers) {
         var offers = new OfferClient(mall.client(), mall.admin());
-        var customer = Customers.make(1, mall.admin()).getFirst();
+        var customer = CustomerFactory.make(1, mall.admin()).getFirst();
         var coupon = offers.claim(offers.campaign("Watched", 10), customer);
         var wine = offers.wine("Watched", 1000);
         var order =

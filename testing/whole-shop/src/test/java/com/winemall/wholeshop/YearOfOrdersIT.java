@@ -10,7 +10,7 @@ import com.microsoft.playwright.Request;
 import com.microsoft.playwright.options.LoadState;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
 import com.winemall.pages.Chromium;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ class YearOfOrdersIT {
     private static Map<String, String> fill() throws SQLException {
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Year", 10);
-        var customer = Customers.make(1, MALL.admin()).getFirst();
+        var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
         var release = offers.event("Year", wine, 1);
         post("/api/events/" + release + "/close", MALL.admin(), Map.of());
         var order = delivered(wine, customer);

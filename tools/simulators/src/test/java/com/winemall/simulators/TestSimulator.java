@@ -1,6 +1,6 @@
 package com.winemall.simulators;
 
-import com.winemall.simulators.web.Delays;
+import com.winemall.simulators.web.Sleeper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -50,14 +50,14 @@ public final class TestSimulator implements AutoCloseable {
     }
 
     /// @param delays the test double for the real delays
-    public static TestSimulator start(String name, Path data, Delays delays, String... settings) {
+    public static TestSimulator start(String name, Path data, Sleeper delays, String... settings) {
         return new TestSimulator(
                 SimulatorsApplication.simulator(name)
                         .initializers(context ->
                                 ((GenericApplicationContext) context)
                                         .registerBean(
                                                 "testDelays",
-                                                Delays.class,
+                                                Sleeper.class,
                                                 () -> delays,
                                                 definition -> definition.setPrimary(true)))
                         .run(arguments(name, data, settings)));

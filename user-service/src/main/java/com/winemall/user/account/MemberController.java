@@ -9,12 +9,12 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.user.account.UpdateProfileHandler.UpdateProfile;
-import com.winemall.user.consent.AdvertisingConsents;
+import com.winemall.user.consent.AdvertisingConsentService;
 import com.winemall.user.email.ConfirmEmailHandler;
 import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.AdvertisingChoice;
@@ -31,7 +31,7 @@ import com.winemall.user.member.Reauthentication;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.password.PasswordLength;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.session.LoginHistoryRepository;
 import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
@@ -79,14 +79,14 @@ class MemberController {
     private final RegisterMembersHandler registerMembers;
     private final UpdateProfileHandler updateProfile;
     private final ConfirmEmailHandler confirmEmail;
-    private final AdvertisingConsents consents;
+    private final AdvertisingConsentService consents;
     private final DeleteAccountHandler deleteAccount;
     private final PasswordVerifier verifier;
-    private final Passwords passwords;
+    private final PasswordHasher passwords;
     private final SessionRepository sessions;
     private final LoginHistoryRepository loginHistory;
-    private final ProofsOfWork proofs;
-    private final Idempotency idempotency;
+    private final ProofOfWorkService proofs;
+    private final IdempotencyService idempotency;
 
     MemberController(
             Reauthentication reauthentication,
@@ -94,14 +94,14 @@ class MemberController {
             RegisterMembersHandler registerMembers,
             UpdateProfileHandler updateProfile,
             ConfirmEmailHandler confirmEmail,
-            AdvertisingConsents consents,
+            AdvertisingConsentService consents,
             DeleteAccountHandler deleteAccount,
             PasswordVerifier verifier,
-            Passwords passwords,
+            PasswordHasher passwords,
             SessionRepository sessions,
             LoginHistoryRepository loginHistory,
-            ProofsOfWork proofs,
-            Idempotency idempotency) {
+            ProofOfWorkService proofs,
+            IdempotencyService idempotency) {
         this.reauthentication = reauthentication;
         this.members = members;
         this.registerMembers = registerMembers;
@@ -344,7 +344,7 @@ class MemberController {
 
         /// Identifies a repeated request. The fingerprint is stored for days, so it must not reveal
         /// the password.
-        Map<String, String> fingerprint(Passwords passwords) {
+        Map<String, String> fingerprint(PasswordHasher passwords) {
             return new TreeMap<>(
                     Map.of(
                             "email", email,

@@ -2,7 +2,7 @@ package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
-import com.winemall.user.consent.AdvertisingConsents;
+import com.winemall.user.consent.AdvertisingConsentService;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.ConfirmEmailHandler;
 import com.winemall.user.member.AdvertisingChoice;
@@ -12,7 +12,7 @@ import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.PasswordHasher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -25,16 +25,16 @@ public class SignUpWithoutPasswordHandler {
     private final RegisterMembersHandler registerMembers;
     private final ConfirmEmailHandler confirmEmail;
     private final ClaimAccountHandler claimAccount;
-    private final AdvertisingConsents consents;
-    private final Passwords passwords;
+    private final AdvertisingConsentService consents;
+    private final PasswordHasher passwords;
 
     SignUpWithoutPasswordHandler(
             MemberRepository members,
             RegisterMembersHandler registerMembers,
             ConfirmEmailHandler confirmEmail,
             ClaimAccountHandler claimAccount,
-            AdvertisingConsents consents,
-            Passwords passwords) {
+            AdvertisingConsentService consents,
+            PasswordHasher passwords) {
         this.members = members;
         this.registerMembers = registerMembers;
         this.confirmEmail = confirmEmail;

@@ -4,17 +4,17 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Patch;
-import com.winemall.user.email.PasswordChanges;
+import com.winemall.user.email.PasswordChangeService;
 import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.member.VerifiedPassword;
 import com.winemall.user.password.PasswordLength;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.PasswordHasher;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,17 +31,17 @@ class UpdateProfileHandler {
 
     private final MemberRepository members;
     private final PasswordVerifier verifier;
-    private final Passwords passwords;
-    private final PasswordChanges passwordChanges;
-    private final MemberEvents events;
+    private final PasswordHasher passwords;
+    private final PasswordChangeService passwordChanges;
+    private final MemberEventPublisher events;
     private final TransactionOperations transaction;
 
     UpdateProfileHandler(
             MemberRepository members,
             PasswordVerifier verifier,
-            Passwords passwords,
-            PasswordChanges passwordChanges,
-            MemberEvents events,
+            PasswordHasher passwords,
+            PasswordChangeService passwordChanges,
+            MemberEventPublisher events,
             TransactionOperations transaction) {
         this.members = members;
         this.verifier = verifier;

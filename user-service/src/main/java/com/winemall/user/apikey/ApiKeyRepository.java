@@ -13,9 +13,9 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
-import com.winemall.user.member.Administrators;
+import com.winemall.user.member.LastAdministratorGuard;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.SecurityChanges;
+import com.winemall.user.member.SecurityChangePublisher;
 import com.winemall.user.session.RevocationRepository;
 import java.time.Clock;
 import java.time.Duration;
@@ -42,16 +42,16 @@ public class ApiKeyRepository {
     private static final String IS_VALID =
             "revoked_at is null and (expires_at is null or expires_at > :now)";
 
-    private final SecurityChanges securityChanges;
-    private final Administrators administrators;
+    private final SecurityChangePublisher securityChanges;
+    private final LastAdministratorGuard administrators;
     private final RevocationRepository revocations;
     private final JdbcClient jdbc;
     private final IdGenerator ids;
     private final Clock clock;
 
     ApiKeyRepository(
-            SecurityChanges securityChanges,
-            Administrators administrators,
+            SecurityChangePublisher securityChanges,
+            LastAdministratorGuard administrators,
             RevocationRepository revocations,
             JdbcClient jdbc,
             IdGenerator ids,

@@ -6,7 +6,7 @@ import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.OrderBottleRepository;
 import com.winemall.user.member.MemberChangeRepository;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import java.time.Clock;
 import org.springframework.stereotype.Component;
@@ -20,14 +20,14 @@ class RepublishMemberHandler {
     private final MemberRepository members;
     private final MemberChangeRepository changes;
     private final OrderBottleRepository orders;
-    private final MemberEvents events;
+    private final MemberEventPublisher events;
     private final Clock clock;
 
     RepublishMemberHandler(
             MemberRepository members,
             MemberChangeRepository changes,
             OrderBottleRepository orders,
-            MemberEvents events,
+            MemberEventPublisher events,
             Clock clock) {
         this.members = members;
         this.changes = changes;

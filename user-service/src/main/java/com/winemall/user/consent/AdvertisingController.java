@@ -36,9 +36,9 @@ class AdvertisingController {
     private static final String TOKEN = "[\\w-]{1,100}";
 
     private final MemberRepository members;
-    private final AdvertisingConsents consents;
+    private final AdvertisingConsentService consents;
 
-    AdvertisingController(MemberRepository members, AdvertisingConsents consents) {
+    AdvertisingController(MemberRepository members, AdvertisingConsentService consents) {
         this.members = members;
         this.consents = consents;
     }

@@ -8,17 +8,17 @@ import com.winemall.starter.web.RetryLaterException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.consent.AdvertisingConsents;
+import com.winemall.user.consent.AdvertisingConsentService;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
-import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.member.AccountBlock;
 import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.AdvertisingChoice;
 import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.DeleteAccountHandler;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.session.RevocationRepository;
 import com.winemall.user.session.SessionRepository;
@@ -54,9 +54,9 @@ import org.springframework.web.bind.annotation.RestController;
 class CustomerRecordController {
 
     private final MemberRepository members;
-    private final MemberEvents events;
-    private final CustomerGroups groups;
-    private final AdvertisingConsents consents;
+    private final MemberEventPublisher events;
+    private final CustomerGroupService groups;
+    private final AdvertisingConsentService consents;
     private final ClaimAccountHandler claimAccount;
     private final DeleteAccountHandler deleteAccount;
     private final SessionRepository sessions;
@@ -65,9 +65,9 @@ class CustomerRecordController {
 
     CustomerRecordController(
             MemberRepository members,
-            MemberEvents events,
-            CustomerGroups groups,
-            AdvertisingConsents consents,
+            MemberEventPublisher events,
+            CustomerGroupService groups,
+            AdvertisingConsentService consents,
             ClaimAccountHandler claimAccount,
             DeleteAccountHandler deleteAccount,
             SessionRepository sessions,

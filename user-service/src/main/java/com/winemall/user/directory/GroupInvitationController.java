@@ -5,7 +5,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.ClaimAccountHandler;
-import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberRepository;
 import io.swagger.v3.oas.annotations.Operation;
@@ -27,13 +27,13 @@ class GroupInvitationController {
 
     private static final int MEMBERS_PER_TRANSACTION = 100;
 
-    private final CustomerGroups groups;
+    private final CustomerGroupService groups;
     private final MemberRepository members;
     private final ClaimAccountHandler claimAccount;
     private final TransactionOperations transaction;
 
     GroupInvitationController(
-            CustomerGroups groups,
+            CustomerGroupService groups,
             MemberRepository members,
             ClaimAccountHandler claimAccount,
             TransactionOperations transaction) {
@@ -65,7 +65,7 @@ class GroupInvitationController {
         if (!groups.exists(group)) {
             throw new ProblemException(CommonProblem.NOT_FOUND, "No group has the id " + id);
         }
-        var ids = groups.membersOf(group).stream().map(CustomerGroups.GroupMember::id);
+        var ids = groups.membersOf(group).stream().map(CustomerGroupService.GroupMember::id);
         List<Outcome> outcomes = new ArrayList<>();
         for (var some : ids.gather(Gatherers.windowFixed(MEMBERS_PER_TRANSACTION)).toList()) {
             transaction.executeWithoutResult(_ -> {

@@ -12,9 +12,9 @@ import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PersonName;
 import com.winemall.user.member.ShopLanguage;
-import com.winemall.user.password.LoginAttempts;
+import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordLength;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.PasswordHasher;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
@@ -39,15 +39,15 @@ class ClaimAccountController {
 
     private final MemberRepository members;
     private final ClaimAccountHandler handler;
-    private final Passwords passwords;
-    private final LoginAttempts attempts;
+    private final PasswordHasher passwords;
+    private final LoginAttemptLimiter attempts;
     private final TransactionOperations transaction;
 
     ClaimAccountController(
             MemberRepository members,
             ClaimAccountHandler handler,
-            Passwords passwords,
-            LoginAttempts attempts,
+            PasswordHasher passwords,
+            LoginAttemptLimiter attempts,
             TransactionOperations transaction) {
         this.members = members;
         this.handler = handler;

@@ -4,14 +4,14 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.consent.AdvertisingConsents;
+import com.winemall.user.consent.AdvertisingConsentService;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.AdvertisingChoice.Source;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import java.time.Clock;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +32,16 @@ public class ClaimAccountHandler {
     private final MemberRepository members;
     private final EmailTokenRepository tokens;
     private final ConfirmEmailHandler confirmEmail;
-    private final AdvertisingConsents consents;
-    private final MemberEvents events;
+    private final AdvertisingConsentService consents;
+    private final MemberEventPublisher events;
     private final Clock clock;
 
     ClaimAccountHandler(
             MemberRepository members,
             EmailTokenRepository tokens,
             ConfirmEmailHandler confirmEmail,
-            AdvertisingConsents consents,
-            MemberEvents events,
+            AdvertisingConsentService consents,
+            MemberEventPublisher events,
             Clock clock) {
         this.members = members;
         this.tokens = tokens;

@@ -13,7 +13,7 @@ import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.FormerMailboxRepository;
 import com.winemall.user.member.FreshLoginRequiredException;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.VerifiedPassword;
@@ -40,7 +40,7 @@ public class ConfirmEmailHandler {
     private final EmailTokenRepository tokens;
     private final MailboxQuota quota;
     private final FormerMailboxRepository mailboxes;
-    private final MemberEvents events;
+    private final MemberEventPublisher events;
     private final Clock clock;
 
     ConfirmEmailHandler(
@@ -50,7 +50,7 @@ public class ConfirmEmailHandler {
             EmailTokenRepository tokens,
             MailboxQuota quota,
             FormerMailboxRepository mailboxes,
-            MemberEvents events,
+            MemberEventPublisher events,
             Clock clock) {
         this.members = members;
         this.emailLocks = emailLocks;

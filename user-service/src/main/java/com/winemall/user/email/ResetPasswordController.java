@@ -11,11 +11,11 @@ import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
-import com.winemall.user.password.LoginAttempts;
+import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordLength;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.PasswordHasher;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
@@ -44,10 +44,10 @@ class ResetPasswordController {
     private final EmailTokenRepository tokens;
     private final MailboxQuota quota;
     private final ClaimAccountHandler claimAccount;
-    private final Passwords passwords;
-    private final LoginAttempts attempts;
-    private final PasswordChanges passwordChanges;
-    private final MemberEvents events;
+    private final PasswordHasher passwords;
+    private final LoginAttemptLimiter attempts;
+    private final PasswordChangeService passwordChanges;
+    private final MemberEventPublisher events;
     private final TransactionOperations transaction;
     private final Clock clock;
 
@@ -56,10 +56,10 @@ class ResetPasswordController {
             EmailTokenRepository tokens,
             MailboxQuota quota,
             ClaimAccountHandler claimAccount,
-            Passwords passwords,
-            LoginAttempts attempts,
-            PasswordChanges passwordChanges,
-            MemberEvents events,
+            PasswordHasher passwords,
+            LoginAttemptLimiter attempts,
+            PasswordChangeService passwordChanges,
+            MemberEventPublisher events,
             TransactionOperations transaction,
             Clock clock) {
         this.members = members;

@@ -17,7 +17,7 @@ import com.winemall.starter.messaging.BatchListener;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.OrderBottleRepository.Row;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import java.time.Clock;
 import java.util.HashMap;
@@ -39,10 +39,10 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
 
     private final MemberRepository members;
     private final OrderBottleRepository orders;
-    private final MemberEvents events;
+    private final MemberEventPublisher events;
     private final Clock clock;
 
-    PaidOrderListener(MemberRepository members, OrderBottleRepository orders, MemberEvents events, Clock clock) {
+    PaidOrderListener(MemberRepository members, OrderBottleRepository orders, MemberEventPublisher events, Clock clock) {
         super(Topics.ORDER_EVENTS, "vip");
         this.members = members;
         this.orders = orders;

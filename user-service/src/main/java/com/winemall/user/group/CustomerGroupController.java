@@ -5,7 +5,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.group.CustomerGroups.CustomerGroup;
+import com.winemall.user.group.CustomerGroupService.CustomerGroup;
 import com.winemall.user.member.PersonName;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
@@ -35,9 +35,9 @@ import org.springframework.web.bind.annotation.RestController;
 @Transactional
 class CustomerGroupController {
 
-    private final CustomerGroups groups;
+    private final CustomerGroupService groups;
 
-    CustomerGroupController(CustomerGroups groups) {
+    CustomerGroupController(CustomerGroupService groups) {
         this.groups = groups;
     }
 
@@ -110,7 +110,7 @@ class CustomerGroupController {
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/members")
-    List<CustomerGroups.GroupMember> groupMembers(@PathVariable UUID id) {
+    List<CustomerGroupService.GroupMember> groupMembers(@PathVariable UUID id) {
         return groups.membersOf(existing(id));
     }
 
@@ -157,7 +157,7 @@ class CustomerGroupController {
     ///
     /// @param name the group name, which must be unique ignoring case
     record GroupName(
-            @NotNull @PersonName @Size(max = CustomerGroups.NAME_LENGTH_MAX) String name) {}
+            @NotNull @PersonName @Size(max = CustomerGroupService.NAME_LENGTH_MAX) String name) {}
 
     /// A group membership update.
     ///

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.springframework.data.repository.Repository;
 
 /// The groups. They need no locks of their own, because they change only under
-/// [CustomerGroups#lock()].
+/// [CustomerGroupService#lock()].
 
 public interface GroupDefinitionRepository extends Repository<GroupDefinition, UUID> {
 

@@ -6,7 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
@@ -33,14 +33,14 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(IdentifiedPersonRepository.class);
 
-    private final MemberEvents events;
+    private final MemberEventPublisher events;
     private final JdbcClient jdbc;
     private final MemberRepository members;
     private final ServiceSecret secret;
     private final Clock clock;
 
     IdentifiedPersonRepository(
-            MemberEvents events,
+            MemberEventPublisher events,
             JdbcClient jdbc,
             MemberRepository members,
             ServiceSecret secret,

@@ -5,7 +5,7 @@ import com.winemall.settings.Languages;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.PersonName;
@@ -249,7 +249,7 @@ final class CustomerFile {
                         .filter(it -> !it.isEmpty())
                         .distinct()
                         .toList();
-        var usable = names.stream().filter(CustomerGroups::isValidName).toList();
+        var usable = names.stream().filter(CustomerGroupService::isValidName).toList();
         if (usable.size() < names.size()) {
             remark(Remark.GROUP_LEFT_OUT, cells);
         }

@@ -4,14 +4,14 @@ import com.winemall.contracts.Language;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
 import com.winemall.spreadsheets.ColumnChoice;
-import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.ShopLanguage;
 import io.swagger.v3.oas.annotations.Operation;
@@ -41,13 +41,13 @@ class CustomerImportController {
     private static final int PLACE_LENGTH_MAX = 200;
 
     private final ImportCustomersHandler handler;
-    private final ColumnChoices choices;
+    private final ColumnChoiceService choices;
     private final CurrentSettings settings;
     private final Clock clock;
 
     CustomerImportController(
             ImportCustomersHandler handler,
-            ColumnChoices choices,
+            ColumnChoiceService choices,
             CurrentSettings settings,
             Clock clock) {
         this.handler = handler;
@@ -171,10 +171,10 @@ class CustomerImportController {
         if (text == null || text.isBlank()) {
             return null;
         }
-        if (!CustomerGroups.isValidName(text.strip())) {
+        if (!CustomerGroupService.isValidName(text.strip())) {
             throw ProblemException.invalid(
                     "group",
-                    "must have 1 to " + CustomerGroups.NAME_LENGTH_MAX + " printable characters");
+                    "must have 1 to " + CustomerGroupService.NAME_LENGTH_MAX + " printable characters");
         }
         return text.strip();
     }

@@ -3,17 +3,17 @@ package com.winemall.user.imports;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
-import com.winemall.user.consent.AdvertisingConsents;
-import com.winemall.user.group.CustomerGroups;
+import com.winemall.user.consent.AdvertisingConsentService;
+import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.FormerMailboxRepository;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.PasswordHasher;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,22 +39,22 @@ class ImportCustomersHandler {
 
     private final MemberRepository members;
     private final RegisterMembersHandler registerMembers;
-    private final CustomerGroups groups;
-    private final AdvertisingConsents consents;
+    private final CustomerGroupService groups;
+    private final AdvertisingConsentService consents;
     private final FormerMailboxRepository formerMailboxes;
-    private final MemberEvents events;
-    private final Passwords passwords;
+    private final MemberEventPublisher events;
+    private final PasswordHasher passwords;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     ImportCustomersHandler(
             MemberRepository members,
             RegisterMembersHandler registerMembers,
-            CustomerGroups groups,
-            AdvertisingConsents consents,
+            CustomerGroupService groups,
+            AdvertisingConsentService consents,
             FormerMailboxRepository formerMailboxes,
-            MemberEvents events,
-            Passwords passwords,
+            MemberEventPublisher events,
+            PasswordHasher passwords,
             TransactionOperations transaction,
             Clock clock) {
         this.members = members;

@@ -11,7 +11,7 @@ import com.winemall.user.member.Member;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.member.ShopLanguage;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.token.AccessTokenIssuer;
@@ -49,14 +49,14 @@ class LoadTestController {
 
     private final RegisterMembersHandler registerMembers;
     private final AccessTokenIssuer accessTokens;
-    private final Passwords passwords;
+    private final PasswordHasher passwords;
     private final SessionRepository sessions;
     private final TransactionOperations transaction;
 
     LoadTestController(
             RegisterMembersHandler registerMembers,
             AccessTokenIssuer accessTokens,
-            Passwords passwords,
+            PasswordHasher passwords,
             SessionRepository sessions,
             TransactionOperations transaction) {
         this.sessions = sessions;

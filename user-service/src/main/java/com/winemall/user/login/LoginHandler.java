@@ -6,7 +6,7 @@ import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.member.AccountBlockedException;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.PasswordVerifier;
-import com.winemall.user.secondfactor.SecondFactors;
+import com.winemall.user.secondfactor.SecondFactorService;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.token.AccessTokenIssuer;
@@ -20,14 +20,14 @@ import org.springframework.transaction.support.TransactionOperations;
 class LoginHandler {
 
     private final PasswordVerifier verifier;
-    private final SecondFactors secondFactors;
+    private final SecondFactorService secondFactors;
     private final SessionRepository sessions;
     private final AccessTokenIssuer accessTokens;
     private final TransactionOperations transaction;
 
     LoginHandler(
             PasswordVerifier verifier,
-            SecondFactors secondFactors,
+            SecondFactorService secondFactors,
             SessionRepository sessions,
             AccessTokenIssuer accessTokens,
             TransactionOperations transaction) {

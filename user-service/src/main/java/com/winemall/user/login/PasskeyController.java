@@ -38,21 +38,21 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class PasskeyController {
 
-    private static final String LOGIN = SessionCookies.PATH + "/passkey";
+    private static final String LOGIN = SessionCookieService.PATH + "/passkey";
     private static final String OWN = "/api/users/me/passkeys";
 
     private final PasskeyHandler handler;
     private final PasskeyRepository passkeys;
     private final RelyingParty relyingParty;
     private final Reauthentication reauthentication;
-    private final SessionCookies cookies;
+    private final SessionCookieService cookies;
 
     PasskeyController(
             PasskeyHandler handler,
             PasskeyRepository passkeys,
             RelyingParty relyingParty,
             Reauthentication reauthentication,
-            SessionCookies cookies) {
+            SessionCookieService cookies) {
         this.handler = handler;
         this.passkeys = passkeys;
         this.relyingParty = relyingParty;

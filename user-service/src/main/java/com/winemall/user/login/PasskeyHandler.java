@@ -11,16 +11,16 @@ import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.member.AccountBlockedException;
 import com.winemall.user.member.AccountDeletedException;
 import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEvents;
+import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
-import com.winemall.user.passkey.PasskeyChallenges;
+import com.winemall.user.passkey.PasskeyChallengeService;
 import com.winemall.user.passkey.PasskeyRefusedException;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
-import com.winemall.user.secondfactor.SecondFactors;
+import com.winemall.user.secondfactor.SecondFactorService;
 import com.winemall.user.session.SessionRepository;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -37,24 +37,24 @@ class PasskeyHandler {
     private static final String LOGIN_SCOPE = "login";
 
     private final PasskeyRepository passkeys;
-    private final PasskeyChallenges challenges;
+    private final PasskeyChallengeService challenges;
     private final RelyingParty relyingParty;
     private final MemberRepository members;
-    private final SecondFactors secondFactors;
+    private final SecondFactorService secondFactors;
     private final SessionRepository sessions;
     private final LoginHandler logins;
-    private final MemberEvents events;
+    private final MemberEventPublisher events;
     private final TransactionOperations transaction;
 
     PasskeyHandler(
             PasskeyRepository passkeys,
-            PasskeyChallenges challenges,
+            PasskeyChallengeService challenges,
             RelyingParty relyingParty,
             MemberRepository members,
-            SecondFactors secondFactors,
+            SecondFactorService secondFactors,
             SessionRepository sessions,
             LoginHandler logins,
-            MemberEvents events,
+            MemberEventPublisher events,
             TransactionOperations transaction) {
         this.passkeys = passkeys;
         this.challenges = challenges;

@@ -12,7 +12,7 @@ import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.oidc.Authorization;
-import com.winemall.user.oidc.Providers;
+import com.winemall.user.oidc.OidcProviderRegistry;
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
@@ -40,20 +40,20 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ProviderController {
 
-    private final Providers providers;
+    private final OidcProviderRegistry providers;
     private final PendingLoginRepository pending;
     private final ProviderLoginHandler handler;
     private final ProviderLinkRepository links;
     private final PasswordVerifier verifier;
-    private final SessionCookies cookies;
+    private final SessionCookieService cookies;
 
     ProviderController(
-            Providers providers,
+            OidcProviderRegistry providers,
             PendingLoginRepository pending,
             ProviderLoginHandler handler,
             ProviderLinkRepository links,
             PasswordVerifier verifier,
-            SessionCookies cookies) {
+            SessionCookieService cookies) {
         this.providers = providers;
         this.pending = pending;
         this.handler = handler;
@@ -87,7 +87,7 @@ class ProviderController {
     ProviderPage beginAtProvider(
             @PathVariable String id, HttpServletRequest request, HttpServletResponse response) {
         var authorization = providers.client(id).begin();
-        SessionCookies.setPending(request, response, pending.keep(authorization));
+        SessionCookieService.setPending(request, response, pending.keep(authorization));
         return new ProviderPage(authorization.url().value());
     }
 
@@ -131,7 +131,7 @@ class ProviderController {
             logIn(request, response, tokens.get());
             return ProviderLogin.LOGGED_IN;
         }
-        SessionCookies.setPending(request, response, pending.keep(identity));
+        SessionCookieService.setPending(request, response, pending.keep(identity));
         return new ProviderLogin(
                 handler.hasAccount(identity) ? Outcome.ADDRESS_KNOWN : Outcome.UNKNOWN,
                 identity.name(),
@@ -228,12 +228,12 @@ class ProviderController {
     }
 
     private static Secret pendingToken(HttpServletRequest request) {
-        return SessionCookies.pending(request).orElseThrow(LoginNotStartedException::new);
+        return SessionCookieService.pending(request).orElseThrow(LoginNotStartedException::new);
     }
 
     private void logIn(HttpServletRequest request, HttpServletResponse response, TokenPair tokens) {
         cookies.logIn(request, response, tokens);
-        SessionCookies.clearPending(request, response);
+        SessionCookieService.clearPending(request, response);
     }
 
     /// An OpenID Connect login provider.

@@ -13,7 +13,7 @@ import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.VerifiedPassword;
 import com.winemall.user.oidc.Identity;
-import com.winemall.user.secondfactor.SecondFactors;
+import com.winemall.user.secondfactor.SecondFactorService;
 import com.winemall.user.session.SessionRepository;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -35,7 +35,7 @@ class ProviderLoginHandler {
     private final MemberRepository members;
     private final PasswordVerifier verifier;
     private final SignUpWithoutPasswordHandler signUp;
-    private final SecondFactors secondFactors;
+    private final SecondFactorService secondFactors;
     private final SessionRepository sessions;
     private final LoginHandler logins;
 
@@ -45,7 +45,7 @@ class ProviderLoginHandler {
             MemberRepository members,
             PasswordVerifier verifier,
             SignUpWithoutPasswordHandler signUp,
-            SecondFactors secondFactors,
+            SecondFactorService secondFactors,
             SessionRepository sessions,
             LoginHandler logins) {
         this.pending = pending;

@@ -5,7 +5,7 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
-import com.winemall.starter.web.ProblemAnswers;
+import com.winemall.starter.web.ProblemWriter;
 import com.winemall.user.login.RenewLoginsHandler.Outcome;
 import com.winemall.user.session.SessionRepository.Use;
 import jakarta.annotation.security.RolesAllowed;
@@ -29,10 +29,10 @@ class RenewalBatchController {
     private static final Logger log = LoggerFactory.getLogger(RenewalBatchController.class);
 
     private final RenewLoginsHandler handler;
-    private final SessionCookies cookies;
+    private final SessionCookieService cookies;
     private final JsonMapper json;
 
-    RenewalBatchController(RenewLoginsHandler handler, SessionCookies cookies, JsonMapper json) {
+    RenewalBatchController(RenewLoginsHandler handler, SessionCookieService cookies, JsonMapper json) {
         this.handler = handler;
         this.cookies = cookies;
         this.json = json;
@@ -67,12 +67,12 @@ class RenewalBatchController {
             case Outcome.Issued(var tokens) ->
                     new RenewalReply(HttpStatus.NO_CONTENT.value(), cookies.of(tokens, https), "");
             case Outcome.Refused(var problem, var detail) ->
-                    refusal(problem, detail, SessionCookies.cleared(https));
+                    refusal(problem, detail, SessionCookieService.cleared(https));
         };
     }
 
     private RenewalReply refusal(Problem problem, String detail, List<String> setCookies) {
-        var document = ProblemAnswers.document(problem, detail, SessionCookies.PATH + "/refresh");
+        var document = ProblemWriter.document(problem, detail, SessionCookieService.PATH + "/refresh");
         return new RenewalReply(problem.status(), setCookies, json.writeValueAsString(document));
     }
 

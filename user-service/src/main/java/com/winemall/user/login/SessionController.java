@@ -22,19 +22,19 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// Login, refresh and logout for browsers: the tokens travel in cookies instead of the body.
 @RestController
-@RequestMapping(SessionCookies.PATH)
+@RequestMapping(SessionCookieService.PATH)
 class SessionController {
 
     private final RenewLoginsHandler renewals;
     private final LoginHandler handler;
     private final SessionRepository sessions;
-    private final SessionCookies cookies;
+    private final SessionCookieService cookies;
 
     SessionController(
             RenewLoginsHandler renewals,
             LoginHandler handler,
             SessionRepository sessions,
-            SessionCookies cookies) {
+            SessionCookieService cookies) {
         this.renewals = renewals;
         this.handler = handler;
         this.sessions = sessions;
@@ -86,13 +86,13 @@ class SessionController {
     void refresh(HttpServletRequest request, HttpServletResponse response) {
         try {
             var token =
-                    SessionCookies.refreshToken(request).orElseThrow(SessionController::noLogin);
+                    SessionCookieService.refreshToken(request).orElseThrow(SessionController::noLogin);
             var key =
                     Optional.ofNullable(request.getHeader(IdempotencyKey.HEADER)).map(Secret::new);
             cookies.set(
                     request, response, renewals.renew(new Secret(token), true, key.orElse(null)));
         } catch (ProblemException refused) {
-            SessionCookies.clear(request, response);
+            SessionCookieService.clear(request, response);
             throw refused;
         }
     }
@@ -104,8 +104,8 @@ class SessionController {
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void logout(HttpServletRequest request, HttpServletResponse response) {
-        SessionCookies.refreshToken(request).map(Secret::new).ifPresent(sessions::end);
-        SessionCookies.clear(request, response);
+        SessionCookieService.refreshToken(request).map(Secret::new).ifPresent(sessions::end);
+        SessionCookieService.clear(request, response);
     }
 
     private static ProblemException noLogin() {

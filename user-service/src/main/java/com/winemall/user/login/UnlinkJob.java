@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.LeasedJob;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.oidc.Providers;
+import com.winemall.user.oidc.OidcProviderRegistry;
 import com.winemall.user.oidc.UnlinkClient.Result;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,11 +31,11 @@ class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
     /// A call that fails for longer than this needs an operator, and is logged as an error.
     private static final Duration OUTAGE_MAX = Duration.ofDays(1);
 
-    private final Providers providers;
+    private final OidcProviderRegistry providers;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    UnlinkJob(Providers providers, JdbcClient jdbc, Clock clock) {
+    UnlinkJob(OidcProviderRegistry providers, JdbcClient jdbc, Clock clock) {
         super("provider-unlinks", CALLS_MAX, LEASE, clock);
         this.providers = providers;
         this.jdbc = jdbc;

@@ -23,10 +23,10 @@ public class DeleteAccountHandler {
 
     private final MemberRepository members;
     private final PasswordVerifier verifier;
-    private final Administrators administrators;
+    private final LastAdministratorGuard administrators;
     private final FormerMailboxRepository mailboxes;
     private final PersonalDataEraser eraser;
-    private final MemberEvents events;
+    private final MemberEventPublisher events;
     private final RevocationRepository revocations;
     private final List<AccountDeletionListener> listeners;
     private final Clock clock;
@@ -34,10 +34,10 @@ public class DeleteAccountHandler {
     DeleteAccountHandler(
             MemberRepository members,
             PasswordVerifier verifier,
-            Administrators administrators,
+            LastAdministratorGuard administrators,
             FormerMailboxRepository mailboxes,
             PersonalDataEraser eraser,
-            MemberEvents events,
+            MemberEventPublisher events,
             RevocationRepository revocations,
             List<AccountDeletionListener> listeners,
             Clock clock) {
@@ -66,7 +66,7 @@ public class DeleteAccountHandler {
         members.findLockedById(id.value()).ifPresent(this::delete);
     }
 
-    /// @param member the member, locked; after [Administrators#lock()] if it may be an
+    /// @param member the member, locked; after [LastAdministratorGuard#lock()] if it may be an
     ///   administrator
     /// @throws ProblemException `LAST_ADMINISTRATOR`
     public void delete(Member member) {

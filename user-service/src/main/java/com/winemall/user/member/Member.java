@@ -10,7 +10,7 @@ import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import com.winemall.tokens.AccountPeriod;
 import com.winemall.tokens.Grade;
 import com.winemall.tokens.Role;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.secret.RandomToken;
 import jakarta.persistence.Column;
 import jakarta.persistence.Convert;
@@ -154,7 +154,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
 
     /// False for a member who has signed up at a provider and has not set one.
     public boolean hasPassword() {
-        return !Passwords.isNone(passwordHash);
+        return !PasswordHasher.isNone(passwordHash);
     }
 
     public Language locale() {
@@ -369,7 +369,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
         note = newNote;
     }
 
-    /// `AdvertisingConsents.record` has to add the decision to the history.
+    /// `AdvertisingConsentService.record` has to add the decision to the history.
     public void decide(AdvertisingChoice choice) {
         advertisingAgreed = choice.agreed();
         advertisingDecidedAt = choice.decidedAt();

@@ -6,8 +6,8 @@ import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.UserProblem;
-import com.winemall.user.password.LoginAttempts;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.LoginAttemptLimiter;
+import com.winemall.user.password.PasswordHasher;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -24,10 +24,10 @@ import org.springframework.transaction.annotation.Transactional;
 public class PasswordVerifier {
 
     private final MemberRepository members;
-    private final Passwords passwords;
-    private final LoginAttempts attempts;
+    private final PasswordHasher passwords;
+    private final LoginAttemptLimiter attempts;
 
-    PasswordVerifier(MemberRepository members, Passwords passwords, LoginAttempts attempts) {
+    PasswordVerifier(MemberRepository members, PasswordHasher passwords, LoginAttemptLimiter attempts) {
         this.members = members;
         this.passwords = passwords;
         this.attempts = attempts;

@@ -16,14 +16,14 @@ public class RegisterMembersHandler {
 
     private final MemberRepository members;
     private final EmailLockRepository emailLocks;
-    private final MemberEvents events;
+    private final MemberEventPublisher events;
     private final IdGenerator ids;
     private final Clock clock;
 
     RegisterMembersHandler(
             MemberRepository members,
             EmailLockRepository emailLocks,
-            MemberEvents events,
+            MemberEventPublisher events,
             IdGenerator ids,
             Clock clock) {
         this.members = members;

@@ -7,7 +7,7 @@ import com.nulabinc.zxcvbn.Zxcvbn;
 /// dictionaries are loaded with the first new password, so they do not slow down each start.
 final class CommonPasswords {
 
-    /// Far more than [LoginAttempts] lets an attacker try.
+    /// Far more than [LoginAttemptLimiter] lets an attacker try.
     private static final double GUESSES_MIN = 1_000_000;
 
     /// The work of an estimate grows with the length, so only the beginning is judged.

@@ -44,14 +44,14 @@ class SecondFactorController {
 
     private final Clock clock;
     private final CurrentSettings settings;
-    private final SecondFactors factors;
+    private final SecondFactorService factors;
     private final MemberRepository members;
     private final PasswordVerifier passwords;
 
     SecondFactorController(
             Clock clock,
             CurrentSettings settings,
-            SecondFactors factors,
+            SecondFactorService factors,
             MemberRepository members,
             PasswordVerifier passwords) {
         this.clock = clock;

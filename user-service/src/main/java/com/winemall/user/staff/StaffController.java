@@ -12,7 +12,7 @@ import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
-import com.winemall.user.password.Passwords;
+import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.staff.StaffMember.Status;
 import io.swagger.v3.oas.annotations.Operation;
@@ -35,13 +35,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/staff")
 class StaffController {
 
-    private final StaffRoles roles;
-    private final Passwords passwords;
+    private final StaffRoleService roles;
+    private final PasswordHasher passwords;
     private final StaffRepository repository;
     private final Clock clock;
 
     StaffController(
-            StaffRoles roles, Passwords passwords, StaffRepository repository, Clock clock) {
+            StaffRoleService roles, PasswordHasher passwords, StaffRepository repository, Clock clock) {
         this.roles = roles;
         this.passwords = passwords;
         this.repository = repository;

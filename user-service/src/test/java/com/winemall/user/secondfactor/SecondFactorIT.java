@@ -14,10 +14,10 @@ import com.winemall.user.Api.Answer;
 import com.winemall.user.Device;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.SecurityChanges;
+import com.winemall.user.member.SecurityChangePublisher;
 import com.winemall.user.passkey.PasskeyRepository;
-import com.winemall.user.password.LoginAttempts;
-import com.winemall.user.secondfactor.SecondFactors.SecondFactorSettings;
+import com.winemall.user.password.LoginAttemptLimiter;
+import com.winemall.user.secondfactor.SecondFactorService.SecondFactorSettings;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
@@ -40,27 +40,27 @@ class SecondFactorIT {
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     private final AccountRecovery recovery;
-    private final SecurityChanges securityChanges;
+    private final SecurityChangePublisher securityChanges;
     private final PasskeyRepository passkeys;
     private final Api api;
     private final TestClock clock;
     private final MemberRepository members;
     private final SessionRepository sessions;
     private final JdbcClient jdbc;
-    private final LoginAttempts attempts;
+    private final LoginAttemptLimiter attempts;
     private final ServiceSecret secret;
     private final TransactionOperations transaction;
 
     SecondFactorIT(
             AccountRecovery recovery,
-            SecurityChanges securityChanges,
+            SecurityChangePublisher securityChanges,
             PasskeyRepository passkeys,
             Api api,
             TestClock clock,
             MemberRepository members,
             SessionRepository sessions,
             JdbcClient jdbc,
-            LoginAttempts attempts,
+            LoginAttemptLimiter attempts,
             ServiceSecret secret,
             TransactionOperations transaction) {
         this.recovery = recovery;
@@ -238,9 +238,9 @@ class SecondFactorIT {
                 .isEqualTo("401 PASSKEY_UNKNOWN");
     }
 
-    private SecondFactors factorsOf(MockEnvironment shop, boolean requiredForStaff) {
+    private SecondFactorService factorsOf(MockEnvironment shop, boolean requiredForStaff) {
         var settings = new SecondFactorSettings(requiredForStaff);
-        return new SecondFactors(
+        return new SecondFactorService(
                 recovery,
                 securityChanges,
                 passkeys,

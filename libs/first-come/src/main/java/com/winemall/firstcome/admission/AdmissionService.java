@@ -22,7 +22,7 @@ import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.ScriptReply;
-import com.winemall.firstcome.redis.Watermarks;
+import com.winemall.firstcome.redis.WatermarkTracker;
 import com.winemall.starter.IdGenerator;
 import io.opentelemetry.context.Context;
 import java.security.SecureRandom;
@@ -72,13 +72,13 @@ public class AdmissionService {
     private static final Executor VIRTUAL_THREADS = Thread::startVirtualThread;
 
     private final LotRepository lots;
-    private final Watermarks watermarks;
+    private final WatermarkTracker watermarks;
     private final PoolScriptClient scripts;
     private final EntryWriter writer;
     private final LotteryRepository lotteries;
     private final JdbcPoolRepository pools;
     private final JdbcAdmissionRepository admissions;
-    private final DirtyPools dirtyPools;
+    private final DirtyPoolQueue dirtyPools;
     private final IdGenerator ids;
     private final Duration timeout;
     private final SecureRandom random = new SecureRandom();
@@ -89,13 +89,13 @@ public class AdmissionService {
 
     AdmissionService(
             LotRepository lots,
-            Watermarks watermarks,
+            WatermarkTracker watermarks,
             PoolScriptClient scripts,
             EntryWriter writer,
             LotteryRepository lotteries,
             JdbcPoolRepository pools,
             JdbcAdmissionRepository admissions,
-            DirtyPools dirtyPools,
+            DirtyPoolQueue dirtyPools,
             IdGenerator ids,
             FirstComeLimits limits) {
         this.lots = lots;

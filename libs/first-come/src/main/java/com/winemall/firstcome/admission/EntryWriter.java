@@ -67,7 +67,7 @@ public class EntryWriter implements CommitOwner {
     private final PoolOwner owner;
     private final Clock clock;
     private final TransactionOperations transaction;
-    private final DirtyPools dirtyPools;
+    private final DirtyPoolQueue dirtyPools;
     private final GroupCommit<List<StreamEntry>, Map<String, String>> commits;
 
     EntryWriter(
@@ -77,7 +77,7 @@ public class EntryWriter implements CommitOwner {
             PoolScriptClient scripts,
             PoolOwner owner,
             Clock clock,
-            DirtyPools dirtyPools,
+            DirtyPoolQueue dirtyPools,
             TransactionOperations transaction,
             FirstComeLimits limits) {
         this.lots = lots;

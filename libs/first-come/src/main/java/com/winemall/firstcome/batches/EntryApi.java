@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.springframework.http.ResponseEntity;
 
-/// A service's validation rules and responses for pool entries, which [EntryBatches] applies to
+/// A service's validation rules and responses for pool entries, which [EntryBatchHandler] applies to
 /// each batch. Implementations must be thread-safe.
 ///
 /// @param <C> the service's command for an entry that has passed its checks

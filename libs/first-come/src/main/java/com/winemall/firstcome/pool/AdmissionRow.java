@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param code the reason why the admission was refused, or the name under which the statistics
 ///   count its end
-/// @param givenBack the units released so far; see `Admissions.reduce`
+/// @param givenBack the units released so far; see `AdmissionSettlementService.reduce`
 public record AdmissionRow(
         Admission admission, AdmissionState state, @Nullable String code, int givenBack) {
 

@@ -80,7 +80,7 @@ public class PoolScriptClient {
 
     /// Decides any number of arrivals in their order, with one script for each [#CHUNK] of them.
     ///
-    /// @param watermark the earliest gateway watermark; see [Watermarks#earliest]
+    /// @param watermark the earliest gateway watermark; see [WatermarkTracker#earliest]
     /// @param lots a function that returns a person's lot
     /// @param ticketSeeds the supplier of the secret from which a script derives its waiting room
     ///   tickets

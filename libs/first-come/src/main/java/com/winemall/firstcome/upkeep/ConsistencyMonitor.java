@@ -35,8 +35,8 @@ public class ConsistencyMonitor {
     public static final Duration AUDIT_INTERVAL = Duration.ofSeconds(5);
     public static final Duration FULL_AUDIT_INTERVAL = Duration.ofMinutes(1);
 
-    private final PoolAudits audits;
-    private final Pools pools;
+    private final PoolAuditor audits;
+    private final PoolService pools;
     private final Clock clock;
 
     /// How long Redis and PostgreSQL may differ. If an instance crashes after a commit, Redis does
@@ -52,8 +52,8 @@ public class ConsistencyMonitor {
     private Instant lastFullAudit = Instant.EPOCH;
 
     public ConsistencyMonitor(
-            PoolAudits audits,
-            Pools pools,
+            PoolAuditor audits,
+            PoolService pools,
             Clock clock,
             FirstComeLimits limits,
             MeterRegistry meters) {
@@ -89,7 +89,7 @@ public class ConsistencyMonitor {
                 differing += check(pool, () -> audits.drift(id));
             } else if (redisPool == null
                     || unsynced.contains(id)
-                    || PoolAudits.driftFromRows(pool, redisPool) > 0) {
+                    || PoolAuditor.driftFromRows(pool, redisPool) > 0) {
                 // Such a difference usually comes from changes in progress, because Redis and
                 // PostgreSQL were not read at the same time. So both are read again.
                 differing += check(pool, () -> audits.driftFromRow(id));
@@ -118,7 +118,7 @@ public class ConsistencyMonitor {
                         .addKeyValue("pool", id)
                         .addKeyValue("drift", units)
                         .log("Redis and PostgreSQL differ; pool paused");
-                pools.pause(id, PoolAudits.DRIFT);
+                pools.pause(id, PoolAuditor.DRIFT);
             }
             return units;
         } catch (DataAccessException e) {

@@ -14,7 +14,7 @@ import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.RedisPool;
-import com.winemall.firstcome.redis.Watermarks;
+import com.winemall.firstcome.redis.WatermarkTracker;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,12 +40,12 @@ public class PoolReconciler {
     private static final Duration RETENTION = Duration.ofDays(7);
 
     private final LotRepository lots;
-    private final Watermarks watermarks;
+    private final WatermarkTracker watermarks;
     private final JdbcPoolRepository pools;
     private final JdbcAdmissionRepository admissions;
     private final PoolScriptClient scripts;
     private final EntryWriter writer;
-    private final LostAdmissions lostAdmissions;
+    private final AdmissionRecoveryService lostAdmissions;
     private final StatisticsRecorder statistics;
     private final PoolOwner owner;
     private final Clock clock;
@@ -53,12 +53,12 @@ public class PoolReconciler {
 
     PoolReconciler(
             LotRepository lots,
-            Watermarks watermarks,
+            WatermarkTracker watermarks,
             JdbcPoolRepository pools,
             JdbcAdmissionRepository admissions,
             PoolScriptClient scripts,
             EntryWriter writer,
-            LostAdmissions lostAdmissions,
+            AdmissionRecoveryService lostAdmissions,
             StatisticsRecorder statistics,
             PoolOwner owner,
             Clock clock,

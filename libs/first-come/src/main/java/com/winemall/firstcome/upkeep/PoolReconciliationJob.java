@@ -1,6 +1,6 @@
 package com.winemall.firstcome.upkeep;
 
-import com.winemall.firstcome.admission.DirtyPools;
+import com.winemall.firstcome.admission.DirtyPoolQueue;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
@@ -21,23 +21,23 @@ public class PoolReconciliationJob extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(PoolReconciliationJob.class);
 
-    private final DirtyPools dirtyPools;
+    private final DirtyPoolQueue dirtyPools;
     private final JdbcPoolRepository rows;
     private final JdbcAdmissionRepository admissions;
     private final PoolScriptClient scripts;
     private final PoolReconciler reconciler;
-    private final Pools pools;
+    private final PoolService pools;
     private final ConsistencyMonitor monitor;
     private final Clock clock;
     private final Duration interval;
 
     public PoolReconciliationJob(
-            DirtyPools dirtyPools,
+            DirtyPoolQueue dirtyPools,
             JdbcPoolRepository rows,
             JdbcAdmissionRepository admissions,
             PoolScriptClient scripts,
             PoolReconciler reconciler,
-            Pools pools,
+            PoolService pools,
             ConsistencyMonitor monitor,
             Clock clock,
             FirstComeLimits limits) {

@@ -18,17 +18,17 @@ public class PoolRepair implements Repair {
     private static final Messages TEXTS = Messages.named("pool-repair");
 
     private final JdbcPoolRepository rows;
-    private final Pools pools;
-    private final PoolAudits audits;
-    private final LostAdmissions lostAdmissions;
+    private final PoolService pools;
+    private final PoolAuditor audits;
+    private final AdmissionRecoveryService lostAdmissions;
     private final PoolReconciler reconciler;
     private final PoolOwner owner;
 
     PoolRepair(
             JdbcPoolRepository rows,
-            Pools pools,
-            PoolAudits audits,
-            LostAdmissions lostAdmissions,
+            PoolService pools,
+            PoolAuditor audits,
+            AdmissionRecoveryService lostAdmissions,
             PoolReconciler reconciler,
             PoolOwner owner) {
         this.rows = rows;
@@ -55,7 +55,7 @@ public class PoolRepair implements Repair {
     }
 
     private static boolean isPausedForDrift(PoolRow pool) {
-        return PoolAudits.DRIFT.equals(pool.pauseReason());
+        return PoolAuditor.DRIFT.equals(pool.pauseReason());
     }
 
     private Plan plan(PoolRow pool) {

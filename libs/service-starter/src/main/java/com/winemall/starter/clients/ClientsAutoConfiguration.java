@@ -8,15 +8,15 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.web.client.RestClient;
 
-/// Provides [ServiceClients] to the services that call others.
+/// Provides [ServiceClientFactory] to the services that call others.
 @AutoConfiguration
 @EnableConfigurationProperties(ClientsAutoConfiguration.Addresses.class)
 public class ClientsAutoConfiguration {
 
     @Bean
     @Lazy
-    ServiceClients serviceClients(Addresses addresses, ServiceKeys keys, RestClient.Builder http) {
-        return new ServiceClients(addresses::of, keys.sent(), http);
+    ServiceClientFactory serviceClients(Addresses addresses, ServiceKeys keys, RestClient.Builder http) {
+        return new ServiceClientFactory(addresses::of, keys.sent(), http);
     }
 
     @ConfigurationProperties("winemall.services")

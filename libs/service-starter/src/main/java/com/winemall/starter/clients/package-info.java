@@ -1,4 +1,4 @@
-/// HTTP clients for service-to-service requests. Start reading at `ServiceClients`.
+/// HTTP clients for service-to-service requests. Start reading at `ServiceClientFactory`.
 @NullMarked
 package com.winemall.starter.clients;
 

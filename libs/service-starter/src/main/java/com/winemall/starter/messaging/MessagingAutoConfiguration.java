@@ -27,7 +27,7 @@ import org.springframework.kafka.core.KafkaAdmin.NewTopics;
 /// Runs a consumer for each [PollListener] bean.
 @AutoConfiguration(after = KafkaAutoConfiguration.class)
 @EnableConfigurationProperties(MessagingProperties.class)
-@Import({HandledOffsetRepository.class, MessagePublisher.class, PollConsumers.class})
+@Import({HandledOffsetRepository.class, MessagePublisher.class, PollConsumerRegistry.class})
 public class MessagingAutoConfiguration {
 
     @Bean
@@ -66,7 +66,7 @@ public class MessagingAutoConfiguration {
     /// Part of the liveness probe: a service whose consumer has died or cannot authenticate has to
     /// be restarted.
     @Bean
-    HealthIndicator consumersHealthIndicator(PollConsumers consumers) {
+    HealthIndicator consumersHealthIndicator(PollConsumerRegistry consumers) {
         return consumers::health;
     }
 
@@ -84,8 +84,8 @@ public class MessagingAutoConfiguration {
 
     @Bean
     @ConditionalOnBooleanProperty(name = "winemall.messaging.create-topics", matchIfMissing = true)
-    TopicCreation topicCreation(KafkaAdmin kafka) {
-        return new TopicCreation(kafka);
+    TopicCreator topicCreation(KafkaAdmin kafka) {
+        return new TopicCreator(kafka);
     }
 
     private static NewTopic topic(String name, MessagingProperties properties) {

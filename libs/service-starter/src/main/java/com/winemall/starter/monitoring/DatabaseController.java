@@ -1,6 +1,6 @@
 package com.winemall.starter.monitoring;
 
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -13,11 +13,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class DatabaseController implements DatabaseApi {
 
-    private final DataLosses dataLosses;
-    private final ClockOffsets clocks;
+    private final DataLossService dataLosses;
+    private final ClockSkewMonitor clocks;
     private final String service;
 
-    DatabaseController(DataLosses dataLosses, ClockOffsets clocks, Environment environment) {
+    DatabaseController(DataLossService dataLosses, ClockSkewMonitor clocks, Environment environment) {
         this.dataLosses = dataLosses;
         this.clocks = clocks;
         this.service = environment.getRequiredProperty("spring.application.name");

@@ -8,7 +8,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Serves the [DatabaseState] to administrators.
 @AutoConfiguration
-@Import({ClockOffsets.class, DatabaseController.class})
+@Import({ClockSkewMonitor.class, DatabaseController.class})
 public class MonitoringAutoConfiguration {
 
     @Bean

@@ -3,7 +3,7 @@ package com.winemall.starter.monitoring;
 import java.time.Instant;
 import java.util.function.Supplier;
 
-/// The clock of a server whose time the service relies on. [ClockOffsets] compares each bean of
+/// The clock of a server whose time the service relies on. [ClockSkewMonitor] compares each bean of
 /// this type with the service's own clock.
 ///
 /// @param server the server name in metrics and in the console

@@ -87,7 +87,7 @@ public class OpenApiAutoConfiguration {
             Errors are RFC 9457 problem details. Besides its own problem codes, every operation \
             can return %s.\
             """
-                    .formatted(OperationDescriptions.inWords(DeclaredProblems.COMMON));
+                    .formatted(OperationDescriptionCustomizer.inWords(DeclaredProblems.COMMON));
 
     static {
         // These come from the access token, and are no parameters of the API.
@@ -101,17 +101,17 @@ public class OpenApiAutoConfiguration {
 
     @Bean
     ModelConverter recordSchemas() {
-        return new RecordSchemas();
+        return new RecordSchemaConverter();
     }
 
     @Bean
     ModelConverter languageSchemas() {
-        return new LanguageSchemas();
+        return new LanguageSchemaConverter();
     }
 
     @Bean
     OpenApiCustomizer optionalLists() {
-        return new OptionalLists();
+        return new OptionalListCustomizer();
     }
 
     /// `OrderController.place` becomes `orderPlace`, with the tag `Order`. Generated clients name
@@ -141,7 +141,7 @@ public class OpenApiAutoConfiguration {
     @Bean
     OpenApiCustomizer operationDescriptions(
             @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mappings) {
-        return new OperationDescriptions(mappings.getHandlerMethods());
+        return new OperationDescriptionCustomizer(mappings.getHandlerMethods());
     }
 
     @Bean
@@ -261,7 +261,7 @@ public class OpenApiAutoConfiguration {
         }
     }
 
-    /// What `ProblemAnswers` writes. Some codes have further fields.
+    /// What `ProblemWriter` writes. Some codes have further fields.
     private static Schema<?> problem() {
         var field =
                 of("object")

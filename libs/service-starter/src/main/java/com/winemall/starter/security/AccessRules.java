@@ -99,7 +99,7 @@ public final class AccessRules {
     void applyTo(
             AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry
                     registry,
-            ServicesOnly services) {
+            ServiceKeyAuthorizer services) {
         for (var rule : rules) {
             var requests = registry.requestMatchers(rule.requests());
             switch (String.join(",", rule.roles())) {

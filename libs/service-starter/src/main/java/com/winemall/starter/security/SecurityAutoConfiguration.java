@@ -4,7 +4,7 @@ import static org.springframework.security.config.Customizer.withDefaults;
 
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.web.CommonProblem;
-import com.winemall.starter.web.ProblemAnswers;
+import com.winemall.starter.web.ProblemWriter;
 import com.winemall.tokens.Role;
 import com.winemall.tokens.TokenDecoder;
 import com.winemall.tokens.TokenProperties;
@@ -71,9 +71,9 @@ public class SecurityAutoConfiguration {
             BearerTokenResolver tokens,
             ServiceKeys keys,
             AccessRules rules,
-            ProblemAnswers answers) {
+            ProblemWriter answers) {
         var refusal = unauthenticated(answers);
-        var services = new ServicesOnly(keys);
+        var services = new ServiceKeyAuthorizer(keys);
         return http.csrf(AbstractHttpConfigurer::disable)
                 // The gateway adds the other security headers.
                 .headers(headers -> headers.defaultsDisabled().cacheControl(withDefaults()))
@@ -153,7 +153,7 @@ public class SecurityAutoConfiguration {
         };
     }
 
-    private static AuthenticationEntryPoint unauthenticated(ProblemAnswers answers) {
+    private static AuthenticationEntryPoint unauthenticated(ProblemWriter answers) {
         return (request, response, failure) -> {
             if (failure instanceof AuthenticationServiceException) {
                 answers.write(

@@ -221,7 +221,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
 
     private static ProblemDetail document(
             Problem problem, String detail, HttpServletRequest request) {
-        return ProblemAnswers.document(problem, detail, request.getRequestURI());
+        return ProblemWriter.document(problem, detail, request.getRequestURI());
     }
 
     private static ResponseEntity<Object> answer(
@@ -233,7 +233,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         var answer = ResponseEntity.status(document.getStatus());
         if (document.getStatus() == HttpStatus.SERVICE_UNAVAILABLE.value()) {
             answer.header(
-                    HttpHeaders.RETRY_AFTER, Long.toString(ProblemAnswers.RETRY_AFTER.toSeconds()));
+                    HttpHeaders.RETRY_AFTER, Long.toString(ProblemWriter.RETRY_AFTER.toSeconds()));
         }
         return answer.headers(headers)
                 .contentType(MediaType.APPLICATION_PROBLEM_JSON)

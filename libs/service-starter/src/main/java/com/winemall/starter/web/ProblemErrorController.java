@@ -28,6 +28,6 @@ class ProblemErrorController implements ErrorController {
                         request.getRequestURI());
         return ResponseEntity.status(problem.status())
                 .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-                .body(ProblemAnswers.document(problem, problem.title(), path.toString()));
+                .body(ProblemWriter.document(problem, problem.title(), path.toString()));
     }
 }

@@ -56,7 +56,7 @@ public class ProblemException extends RuntimeException {
 
     /// @param path the request path
     public ProblemDetail document(String path) {
-        var document = ProblemAnswers.document(problem, detail, path);
+        var document = ProblemWriter.document(problem, detail, path);
         members.forEach(document::setProperty);
         return document;
     }

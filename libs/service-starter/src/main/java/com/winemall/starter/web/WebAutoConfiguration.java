@@ -20,12 +20,12 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @AutoConfiguration(before = ErrorMvcAutoConfiguration.class)
 @EnableConfigurationProperties(WebAutoConfiguration.WebProperties.class)
 @Import({
-    BodyLimit.class,
-    Drain.class,
+    BodyLimitFilter.class,
+    DrainFilter.class,
     ProblemAdvice.class,
-    ProblemAnswers.class,
+    ProblemWriter.class,
     ProblemErrorController.class,
-    StrictStrings.class
+    StrictStringCustomizer.class
 })
 public class WebAutoConfiguration {
 

@@ -17,11 +17,11 @@ class ConsumersHealthTest {
         var orders = container("shop.orders", true);
         var coupons = container("shop.coupons", false);
 
-        var health = PollConsumers.health(List.of(orders, coupons));
+        var health = PollConsumerRegistry.health(List.of(orders, coupons));
 
         assertThat(health.getStatus()).isEqualTo(Status.DOWN);
         assertThat(health.getDetails()).isEqualTo(Map.of("stopped", List.of("shop.coupons")));
-        assertThat(PollConsumers.health(List.of(orders)).getStatus()).isEqualTo(Status.UP);
+        assertThat(PollConsumerRegistry.health(List.of(orders)).getStatus()).isEqualTo(Status.UP);
     }
 
     private static ConcurrentMessageListenerContainer<String, byte[]> container(

@@ -42,7 +42,7 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     /// The message classes, by their name in `saga_log.message_type`.
     private static final Map<String, Class<? extends Message>> MESSAGES = messages();
 
-    /// The sagas for which [com.winemall.orchestrator.saga.StuckReasons] has a reason. `due_at` of
+    /// The sagas for which [com.winemall.orchestrator.saga.StuckReasonResolver] has a reason. `due_at` of
     /// a completed order follows its payment deadline, and is compared first because reading JSON
     /// is slow.
     private static final String STUCK =
@@ -95,7 +95,7 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{4}[ -]?[0-9a-f]{4}");
 
     private static final String SELECT =
-            "select " + SagaJson.COLUMNS + ", created_at, updated_at from saga ";
+            "select " + SagaRowMapper.COLUMNS + ", created_at, updated_at from saga ";
 
     private static final String SELECT_ARCHIVED =
             """
@@ -105,12 +105,12 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
             """;
 
     private final JdbcClient jdbc;
-    private final SagaJson json;
+    private final SagaRowMapper json;
     private final SagaTimes times;
     private final CachedValue<Long> total = new CachedValue<>();
     private final CachedValue<List<Group>> open = new CachedValue<>();
 
-    JdbcSagaQueryRepository(JdbcClient jdbc, SagaJson json, SagaTimes times) {
+    JdbcSagaQueryRepository(JdbcClient jdbc, SagaRowMapper json, SagaTimes times) {
         this.jdbc = jdbc;
         this.json = json;
         this.times = times;

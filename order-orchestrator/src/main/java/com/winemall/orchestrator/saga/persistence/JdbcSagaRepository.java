@@ -43,13 +43,13 @@ class JdbcSagaRepository implements SagaRepository {
             full join (select order_id from archived_saga where order_id = any(:orders::uuid[])) as archived
                 using (order_id)
             """
-                    .formatted(SagaJson.COLUMNS);
+                    .formatted(SagaRowMapper.COLUMNS);
 
     private final JdbcClient jdbc;
-    private final SagaJson json;
+    private final SagaRowMapper json;
     private final SagaArchiveRepository archive;
 
-    JdbcSagaRepository(JdbcClient jdbc, SagaJson json, SagaArchiveRepository archive) {
+    JdbcSagaRepository(JdbcClient jdbc, SagaRowMapper json, SagaArchiveRepository archive) {
         this.jdbc = jdbc;
         this.json = json;
         this.archive = archive;

@@ -2,7 +2,7 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
-import com.winemall.orchestrator.saga.EndedSagas;
+import com.winemall.orchestrator.saga.EndedSagaCounter;
 import com.winemall.orchestrator.saga.OperatorHandler;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
@@ -11,7 +11,7 @@ import com.winemall.orchestrator.saga.SagaQueryRepository;
 import com.winemall.orchestrator.saga.SagaQueryRepository.Entry;
 import com.winemall.orchestrator.saga.SagaQueryRepository.Search;
 import com.winemall.orchestrator.saga.SagaState;
-import com.winemall.orchestrator.saga.StuckReasons;
+import com.winemall.orchestrator.saga.StuckReasonResolver;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -46,16 +46,16 @@ class SagaController {
     private final SagaFinder finder;
     private final SagaQueryRepository queries;
     private final OperatorHandler handler;
-    private final StuckReasons stuckReasons;
-    private final EndedSagas endedSagas;
+    private final StuckReasonResolver stuckReasons;
+    private final EndedSagaCounter endedSagas;
     private final Clock clock;
 
     SagaController(
             SagaFinder finder,
             SagaQueryRepository queries,
             OperatorHandler handler,
-            StuckReasons stuckReasons,
-            EndedSagas endedSagas,
+            StuckReasonResolver stuckReasons,
+            EndedSagaCounter endedSagas,
             Clock clock) {
         this.finder = finder;
         this.queries = queries;

@@ -17,7 +17,7 @@ import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.starter.database.jdbc.SqlArrays;
-import com.winemall.starter.messaging.PollConsumers;
+import com.winemall.starter.messaging.PollConsumerRegistry;
 import com.winemall.test.Backends;
 import com.winemall.test.LockWaits;
 import com.winemall.test.TestClock;
@@ -52,14 +52,14 @@ class PollIT {
     private final JdbcClient jdbc;
     private final DataSource database;
     private final MeterRegistry meters;
-    private final PollConsumers consumers;
+    private final PollConsumerRegistry consumers;
     private final OtherServices mall;
 
     PollIT(
             JdbcClient jdbc,
             DataSource database,
             MeterRegistry meters,
-            PollConsumers consumers,
+            PollConsumerRegistry consumers,
             TestClock clock) {
         this.jdbc = jdbc;
         this.database = database;

@@ -22,7 +22,7 @@ class LiveQueriesIT {
     private static final int HISTORY = 50_000;
 
     @Autowired private JdbcClient jdbc;
-    @Autowired private SagaJson json;
+    @Autowired private SagaRowMapper json;
     @Autowired private SagaTimes times;
     @Autowired private TestClock clock;
 

@@ -183,7 +183,7 @@ class OrderAudit {
     }
 
     /// The orders of a box may share its delivery. This rule bounds their sum by the dearest price
-    /// of the rate, and [Balances] has the exact amounts.
+    /// of the rate, and [BalanceFactProvider] has the exact amounts.
     @Bean
     Invariant aBoxPaysOneDelivery() {
         return new Invariant(

@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.exports;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.backoffice.workbooks.Workbooks;
+import com.winemall.order.backoffice.workbooks.WorkbookService;
 import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.OrderListRepository.Search;
 import com.winemall.order.orders.OrderRepository;
@@ -41,11 +41,11 @@ class StaffOrderController {
 
     private final OrderListRepository list;
     private final OrderRepository orders;
-    private final Workbooks workbooks;
+    private final WorkbookService workbooks;
     private final CurrentSettings settings;
 
     StaffOrderController(
-            OrderListRepository list, OrderRepository orders, Workbooks workbooks, CurrentSettings settings) {
+            OrderListRepository list, OrderRepository orders, WorkbookService workbooks, CurrentSettings settings) {
         this.list = list;
         this.orders = orders;
         this.workbooks = workbooks;

@@ -2,7 +2,7 @@ package com.winemall.order.backoffice.reports;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
-import com.winemall.order.backoffice.workbooks.Workbooks;
+import com.winemall.order.backoffice.workbooks.WorkbookService;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.DateRange;
 import com.winemall.spreadsheets.XlsxWriter;
@@ -32,14 +32,14 @@ class SalesReportController {
     private static final String PATH = "/api/reports/sales";
 
     private final MoneyMovementRepository movements;
-    private final SalesReports reports;
-    private final Workbooks workbooks;
+    private final SalesReportService reports;
+    private final WorkbookService workbooks;
     private final CurrentSettings settings;
 
     SalesReportController(
             MoneyMovementRepository movements,
-            SalesReports reports,
-            Workbooks workbooks,
+            SalesReportService reports,
+            WorkbookService workbooks,
             CurrentSettings settings) {
         this.movements = movements;
         this.reports = reports;
@@ -88,7 +88,7 @@ class SalesReportController {
                                 .write());
     }
 
-    private SalesReports.Scope scope(SalesFilter filter) {
+    private SalesReportService.Scope scope(SalesFilter filter) {
         var from = filter.from();
         var until = filter.until();
         var id = filter.eventId() == null ? null : new SaleId(filter.eventId());
@@ -101,7 +101,7 @@ class SalesReportController {
                                                 "eventId",
                                                 "must be the id of a release or an allocation"));
         if (from != null && until != null) {
-            return new SalesReports.Scope(
+            return new SalesReportService.Scope(
                     from,
                     until,
                     sale,
@@ -113,7 +113,7 @@ class SalesReportController {
                     from == null ? "from" : "until",
                     "must be given; only with eventId may both days be left out");
         }
-        return SalesReports.Scope.wholeSale(sale, movements.ledger(DateRange.UNBOUNDED, id));
+        return SalesReportService.Scope.wholeSale(sale, movements.ledger(DateRange.UNBOUNDED, id));
     }
 
     /// The sales report filters.

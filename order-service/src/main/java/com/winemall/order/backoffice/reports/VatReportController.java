@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.reports;
 
 import com.winemall.order.backoffice.statement.MoneyMovementRepository;
-import com.winemall.order.backoffice.workbooks.Workbooks;
+import com.winemall.order.backoffice.workbooks.WorkbookService;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.DateRange;
 import com.winemall.spreadsheets.XlsxWriter;
@@ -25,14 +25,14 @@ class VatReportController {
     private static final String PATH = "/api/reports/vat";
 
     private final MoneyMovementRepository movements;
-    private final VatReports reports;
-    private final Workbooks workbooks;
+    private final VatReportService reports;
+    private final WorkbookService workbooks;
     private final CurrentSettings settings;
 
     VatReportController(
             MoneyMovementRepository movements,
-            VatReports reports,
-            Workbooks workbooks,
+            VatReportService reports,
+            WorkbookService workbooks,
             CurrentSettings settings) {
         this.movements = movements;
         this.reports = reports;

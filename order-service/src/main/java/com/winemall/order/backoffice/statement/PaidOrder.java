@@ -51,7 +51,7 @@ record PaidOrder(
         if (paidAt != null) {
             bookings.add(booking(paidAt, Kind.PAYMENT, to, NONE, kept));
         }
-        var splits = new ReturnSplits(paidBill);
+        var splits = new ReturnSplitter(paidBill);
         for (var entry : entries) {
             switch (entry) {
                 case Returned money -> {

@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.statement;
 
-import com.winemall.order.backoffice.workbooks.Workbooks;
+import com.winemall.order.backoffice.workbooks.WorkbookService;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.DateRange;
 import com.winemall.spreadsheets.XlsxWriter;
@@ -21,10 +21,10 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 class StatementController {
 
     private final MoneyMovementRepository movements;
-    private final Workbooks workbooks;
+    private final WorkbookService workbooks;
     private final CurrentSettings settings;
 
-    StatementController(MoneyMovementRepository movements, Workbooks workbooks, CurrentSettings settings) {
+    StatementController(MoneyMovementRepository movements, WorkbookService workbooks, CurrentSettings settings) {
         this.movements = movements;
         this.workbooks = workbooks;
         this.settings = settings;

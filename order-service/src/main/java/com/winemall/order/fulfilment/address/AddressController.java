@@ -2,7 +2,7 @@ package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.address.AddressSearch.Answer;
-import com.winemall.order.fulfilment.address.EarlierAddresses.EarlierAddress;
+import com.winemall.order.fulfilment.address.AddressHistoryService.EarlierAddress;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.settings.PostalCodeFormat;
 import com.winemall.starter.web.Caller;
@@ -44,12 +44,12 @@ class AddressController {
                     .filter(it -> !PostalCodeFormat.existsIn(it))
                     .toList();
 
-    private final EarlierAddresses earlier;
+    private final AddressHistoryService earlier;
     private final Optional<AddressSearch> search;
     private final Supplier<OrderSettings> settings;
 
     AddressController(
-            EarlierAddresses earlier,
+            AddressHistoryService earlier,
             Optional<AddressSearch> search,
             Supplier<OrderSettings> settings) {
         this.earlier = earlier;

@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment.withdrawal;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReturnReason;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.ShopCalendar;
 import com.winemall.order.orders.WithdrawalRepository;
@@ -61,14 +61,14 @@ class WithdrawalController {
     private static final Problem NOT_WITHDRAWABLE =
             new Problem("NOT_WITHDRAWABLE", 409, "The wine cannot be given back");
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final WithdrawalRepository withdrawals;
     private final OrderRepository orders;
     private final CurrentSettings settings;
     private final ShopCalendar calendar;
 
     WithdrawalController(
-            OrderBatches batches,
+            OrderChangeService batches,
             WithdrawalRepository withdrawals,
             OrderRepository orders,
             CurrentSettings settings,

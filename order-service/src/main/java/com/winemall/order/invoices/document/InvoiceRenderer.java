@@ -14,7 +14,7 @@ public final class InvoiceRenderer {
     public Rendered render(Invoice invoice) {
         var texts = new InvoiceTexts(invoice);
         try {
-            var pages = InvoicePages.print(texts);
+            var pages = InvoicePdfPrinter.print(texts);
             return new Rendered(FacturX.attachTo(pages.pdf(), texts), pages.missingLetters());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot render document " + invoice.number(), e);

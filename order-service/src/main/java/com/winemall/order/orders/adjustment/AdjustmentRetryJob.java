@@ -1,6 +1,6 @@
 package com.winemall.order.orders.adjustment;
 
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Clock;
 import org.springframework.stereotype.Component;
@@ -10,10 +10,10 @@ import org.springframework.stereotype.Component;
 class AdjustmentRetryJob implements PollingJob {
 
     private final AdjustmentRepository adjustments;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final Clock clock;
 
-    AdjustmentRetryJob(AdjustmentRepository adjustments, OrderBatches batches, Clock clock) {
+    AdjustmentRetryJob(AdjustmentRepository adjustments, OrderChangeService batches, Clock clock) {
         this.adjustments = adjustments;
         this.batches = batches;
         this.clock = clock;

@@ -2,7 +2,7 @@ package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.CancelOrderHandler;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.order.Order;
@@ -17,7 +17,7 @@ import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
@@ -47,15 +47,15 @@ import org.springframework.web.bind.annotation.RestController;
 class CancellationController {
 
     private final CancelOrderHandler cancelling;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final OrderRepository orders;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
 
     CancellationController(
             CancelOrderHandler cancelling,
-            OrderBatches batches,
+            OrderChangeService batches,
             OrderRepository orders,
-            Idempotency idempotency) {
+            IdempotencyService idempotency) {
         this.cancelling = cancelling;
         this.batches = batches;
         this.orders = orders;

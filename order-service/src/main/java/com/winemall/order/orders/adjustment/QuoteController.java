@@ -2,7 +2,7 @@ package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ReturnReason;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.NoStaffDecision;
@@ -31,9 +31,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class QuoteController {
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
 
-    QuoteController(OrderBatches batches) {
+    QuoteController(OrderChangeService batches) {
         this.batches = batches;
     }
 

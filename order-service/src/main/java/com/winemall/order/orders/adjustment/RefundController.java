@@ -3,7 +3,7 @@ package com.winemall.order.orders.adjustment;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReturnReason;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.billing.AdjustOrder;
@@ -20,7 +20,7 @@ import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -57,18 +57,18 @@ class RefundController {
     private static final Problem REFUND_TOO_LARGE =
             new Problem("REFUND_TOO_LARGE", 422, "The refund is more than what is left");
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final AdjustmentRepository adjustments;
     private final RefundRepository refunds;
     private final OrderRepository orders;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
 
     RefundController(
-            OrderBatches batches,
+            OrderChangeService batches,
             AdjustmentRepository adjustments,
             RefundRepository refunds,
             OrderRepository orders,
-            Idempotency idempotency) {
+            IdempotencyService idempotency) {
         this.batches = batches;
         this.adjustments = adjustments;
         this.refunds = refunds;

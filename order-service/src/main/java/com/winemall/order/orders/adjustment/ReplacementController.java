@@ -3,7 +3,7 @@ package com.winemall.order.orders.adjustment;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.ReplacementRules.Outcome;
@@ -15,7 +15,7 @@ import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -50,12 +50,12 @@ class ReplacementController {
                     "NO_STOCK_TO_REPLACE", 409, "There are too few bottles for the replacement");
 
     private final StockClient stock;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final OrderRepository orders;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
 
     ReplacementController(
-            StockClient stock, OrderBatches batches, OrderRepository orders, Idempotency idempotency) {
+            StockClient stock, OrderChangeService batches, OrderRepository orders, IdempotencyService idempotency) {
         this.stock = stock;
         this.batches = batches;
         this.orders = orders;

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /// How far a client has read the changes.
 ///
 /// @param epoch the database epoch; see
-///   [com.winemall.starter.database.dataloss.DataLosses#readEpoch]
+///   [com.winemall.starter.database.dataloss.DataLossService#readEpoch]
 /// @param number the sequence number of the last change that the client received
 record ChangeCursor(String epoch, long number) {
 

@@ -11,7 +11,7 @@ import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.web.OrderView;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
@@ -44,7 +44,7 @@ class ChangedOrderController {
     private final PaymentRepository payments;
     private final RefundRepository refunds;
     private final OrderChildRepository<Adjustment> adjustments;
-    private final DataLosses dataLosses;
+    private final DataLossService dataLosses;
 
     ChangedOrderController(
             ChangeNumberRepository numbers,
@@ -52,7 +52,7 @@ class ChangedOrderController {
             PaymentRepository payments,
             RefundRepository refunds,
             OrderChildRepository<Adjustment> adjustments,
-            DataLosses dataLosses) {
+            DataLossService dataLosses) {
         this.numbers = numbers;
         this.orders = orders;
         this.payments = payments;

@@ -2,10 +2,10 @@ package com.winemall.order.orders.extension;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.AnswerTimeouts;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderChildRepository;
-import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -23,17 +23,17 @@ import org.springframework.stereotype.Component;
 class ExtendPaymentHandler {
 
     private final OrderRepository orders;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final OrderChildRepository<PaymentExtension> extensions;
-    private final OrderWatchers watchers;
-    private final AnswerTimeouts timeouts;
+    private final OrderWatcherRegistry watchers;
+    private final ResponseTimeoutPolicy timeouts;
 
     ExtendPaymentHandler(
             OrderRepository orders,
-            OrderBatches batches,
+            OrderChangeService batches,
             OrderChildRepository<PaymentExtension> extensions,
-            OrderWatchers watchers,
-            AnswerTimeouts timeouts) {
+            OrderWatcherRegistry watchers,
+            ResponseTimeoutPolicy timeouts) {
         this.orders = orders;
         this.batches = batches;
         this.extensions = extensions;

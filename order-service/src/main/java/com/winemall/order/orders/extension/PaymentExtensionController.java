@@ -6,7 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import com.winemall.order.orders.web.CustomerAction;
-import com.winemall.order.orders.web.LongHolds;
+import com.winemall.order.orders.web.LongHoldPolicy;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
@@ -33,9 +33,9 @@ class PaymentExtensionController {
 
     private final ExtendPaymentHandler extending;
     private final OrderRepository orders;
-    private final LongHolds longHolds;
+    private final LongHoldPolicy longHolds;
 
-    PaymentExtensionController(ExtendPaymentHandler extending, OrderRepository orders, LongHolds longHolds) {
+    PaymentExtensionController(ExtendPaymentHandler extending, OrderRepository orders, LongHoldPolicy longHolds) {
         this.extending = extending;
         this.orders = orders;
         this.longHolds = longHolds;

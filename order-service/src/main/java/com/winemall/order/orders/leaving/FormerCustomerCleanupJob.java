@@ -8,7 +8,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.admission.AccountDeletionJob;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.RaisedLimitRepository;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.settings.RetentionPeriods;
@@ -66,7 +66,7 @@ class FormerCustomerCleanupJob {
     private static final int ERASED_AT_ONCE = 500;
 
     private final JdbcClient jdbc;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final AccountDeletionJob deletions;
     private final FormerContactRepository contacts;
     private final RaisedLimitRepository limits;
@@ -76,7 +76,7 @@ class FormerCustomerCleanupJob {
 
     FormerCustomerCleanupJob(
             JdbcClient jdbc,
-            OrderBatches batches,
+            OrderChangeService batches,
             AccountDeletionJob deletions,
             FormerContactRepository contacts,
             RaisedLimitRepository limits,

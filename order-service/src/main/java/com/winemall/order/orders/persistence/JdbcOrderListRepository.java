@@ -1,6 +1,6 @@
 package com.winemall.order.orders.persistence;
 
-import static com.winemall.order.orders.persistence.OrderRows.SELECT;
+import static com.winemall.order.orders.persistence.OrderRowMapper.SELECT;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.Alphanumerics;
@@ -83,7 +83,7 @@ class JdbcOrderListRepository implements OrderListRepository {
                 .param("after", after == null ? null : after.value())
                 .param("offset", offset)
                 .param("size", size)
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 
@@ -104,7 +104,7 @@ class JdbcOrderListRepository implements OrderListRepository {
                 .param("after", after == null ? null : after.value())
                 .param("offset", offset)
                 .param("size", size)
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 
@@ -149,7 +149,7 @@ class JdbcOrderListRepository implements OrderListRepository {
                                 order by number, id
                                 """)
                 .param("code", pickupCode)
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 
@@ -163,7 +163,7 @@ class JdbcOrderListRepository implements OrderListRepository {
                                 + " order by number, id offset :offset limit :size")
                 .param("offset", offset)
                 .param("size", size)
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 
@@ -197,7 +197,7 @@ class JdbcOrderListRepository implements OrderListRepository {
                                 """)
                 .param("numbers", numbers.toArray(String[]::new))
                 .param("since", utc(since))
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 

@@ -1,13 +1,13 @@
 package com.winemall.order.orders.persistence;
 
-import static com.winemall.order.orders.persistence.OrderRows.SELECT;
+import static com.winemall.order.orders.persistence.OrderRowMapper.SELECT;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.orders.WireNames;
+import com.winemall.order.orders.WireNameConverterFactory;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.order.Order;
@@ -33,10 +33,10 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcOrderRepository implements OrderRepository {
 
-    private static final String INSERT = OrderRows.PLACED.insert();
-    private static final String UPDATE = OrderRows.CHANGED.update();
+    private static final String INSERT = OrderRowMapper.PLACED.insert();
+    private static final String UPDATE = OrderRowMapper.CHANGED.update();
     private static final String UPDATE_WITH_PAYMENTS =
-            "with orders as (" + UPDATE + ") " + PaymentRows.TABLE.upsert();
+            "with orders as (" + UPDATE + ") " + PaymentRowMapper.TABLE.upsert();
 
     private static final String WITH_THEIR_BOXES =
             """
@@ -45,7 +45,7 @@ class JdbcOrderRepository implements OrderRepository {
             """;
 
     private static final RowMapper<CurrentStatus> CURRENT_STATUS =
-            new SimplePropertyRowMapper<>(CurrentStatus.class, WireNames.CONVERSIONS);
+            new SimplePropertyRowMapper<>(CurrentStatus.class, WireNameConverterFactory.CONVERSIONS);
 
     private final JdbcClient jdbc;
 
@@ -56,7 +56,7 @@ class JdbcOrderRepository implements OrderRepository {
     @Override
     public void insert(Collection<Order> orders) {
         if (!orders.isEmpty()) {
-            jdbc.sql(INSERT).params(OrderRows.PLACED.parameters(orders)).update();
+            jdbc.sql(INSERT).params(OrderRowMapper.PLACED.parameters(orders)).update();
         }
     }
 
@@ -84,7 +84,7 @@ class JdbcOrderRepository implements OrderRepository {
     private List<Order> lockWhere(String condition, Set<OrderId> ids) {
         return jdbc.sql(SELECT + "where " + condition + " order by id for update")
                 .param("ids", texts(ids, OrderId::value))
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 
@@ -92,7 +92,7 @@ class JdbcOrderRepository implements OrderRepository {
     public List<Order> inBox(OrderId boxId) {
         return jdbc.sql(SELECT + "where box_id = :id order by id")
                 .param("id", boxId.value())
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 
@@ -110,7 +110,7 @@ class JdbcOrderRepository implements OrderRepository {
                 .param("now", utc(now))
                 .param("resendsDueBy", utc(resendsDueBy))
                 .param("max", max)
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 
@@ -126,22 +126,22 @@ class JdbcOrderRepository implements OrderRepository {
                         order by order_id
                         for update
                         """
-                                .formatted(PaymentRows.COLUMNS))
+                                .formatted(PaymentRowMapper.COLUMNS))
                 .param("ids", texts(ids, OrderId::value))
-                .query(PaymentRows::payment)
+                .query(PaymentRowMapper::payment)
                 .list();
     }
 
     @Override
     public void update(List<Order> orders, List<Payment> payments) {
         if (orders.isEmpty()) {
-            PaymentRows.TABLE.store(jdbc, payments);
+            PaymentRowMapper.TABLE.store(jdbc, payments);
         } else if (payments.isEmpty()) {
-            jdbc.sql(UPDATE).params(OrderRows.CHANGED.parameters(orders)).update();
+            jdbc.sql(UPDATE).params(OrderRowMapper.CHANGED.parameters(orders)).update();
         } else {
             jdbc.sql(UPDATE_WITH_PAYMENTS)
-                    .params(OrderRows.CHANGED.parameters(orders))
-                    .params(PaymentRows.TABLE.parameters(payments))
+                    .params(OrderRowMapper.CHANGED.parameters(orders))
+                    .params(PaymentRowMapper.TABLE.parameters(payments))
                     .update();
         }
     }
@@ -149,7 +149,7 @@ class JdbcOrderRepository implements OrderRepository {
     @Override
     public Optional<Order> newest() {
         return jdbc.sql(SELECT + "order by number desc, id desc limit 1")
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .optional();
     }
 
@@ -207,7 +207,7 @@ class JdbcOrderRepository implements OrderRepository {
                         """)
                 .param("customer", customer.value())
                 .query((row, _) -> {
-                    var wanted = Objects.requireNonNull(OrderRows.fulfilment(row));
+                    var wanted = Objects.requireNonNull(OrderRowMapper.fulfilment(row));
                     return new Delivery(
                             new OrderId(row.getObject("id", UUID.class)),
                             Objects.requireNonNull(wanted.address()),
@@ -232,7 +232,7 @@ class JdbcOrderRepository implements OrderRepository {
                 .param("customers", texts(customers, CustomerId::value))
                 .query(row -> {
                     var customer = new CustomerId(row.getObject("customer", UUID.class));
-                    var wanted = Objects.requireNonNull(OrderRows.fulfilment(row));
+                    var wanted = Objects.requireNonNull(OrderRowMapper.fulfilment(row));
                     addresses
                             .computeIfAbsent(customer, _ -> new ArrayList<>())
                             .add(Objects.requireNonNull(wanted.address()));
@@ -272,7 +272,7 @@ class JdbcOrderRepository implements OrderRepository {
     public List<Order> findAll(Set<OrderId> ids) {
         return jdbc.sql(SELECT + "where id = any(:ids::uuid[])")
                 .param("ids", texts(ids, OrderId::value))
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 
@@ -280,7 +280,7 @@ class JdbcOrderRepository implements OrderRepository {
     public List<Order> replacementsOf(Set<OrderId> ids) {
         return jdbc.sql(SELECT + "where replaces = any(:ids::uuid[]) order by id")
                 .param("ids", texts(ids, OrderId::value))
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 
@@ -303,7 +303,7 @@ class JdbcOrderRepository implements OrderRepository {
     public Optional<Order> find(OrderId id) {
         return jdbc.sql(SELECT + "where id = :id")
                 .param("id", id.value())
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .optional();
     }
 
@@ -329,7 +329,7 @@ class JdbcOrderRepository implements OrderRepository {
                 .param("after", after == null ? null : after.value())
                 .param("offset", offset)
                 .param("size", size)
-                .query(OrderRows::order)
+                .query(OrderRowMapper::order)
                 .list();
     }
 

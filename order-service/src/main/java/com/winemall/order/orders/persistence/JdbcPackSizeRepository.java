@@ -7,7 +7,7 @@ import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.PackSizeRepository;
 import com.winemall.starter.database.pubsub.ChannelListener;
-import com.winemall.starter.database.pubsub.PostgresNotifications;
+import com.winemall.starter.database.pubsub.PostgresPubSub;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.Comparator;
 import java.util.List;
@@ -27,10 +27,10 @@ class JdbcPackSizeRepository extends BatchListener<ProductEvent> implements Pack
     private static final String CHANNEL = "pack_size_changed";
 
     private final JdbcClient jdbc;
-    private final PostgresNotifications notifications;
+    private final PostgresPubSub notifications;
     private volatile @Nullable Map<ProductId, Integer> sizes;
 
-    JdbcPackSizeRepository(JdbcClient jdbc, PostgresNotifications notifications) {
+    JdbcPackSizeRepository(JdbcClient jdbc, PostgresPubSub notifications) {
         super(Topics.PRODUCT_EVENTS, "pack-sizes");
         this.jdbc = jdbc;
         this.notifications = notifications;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.persistence;
 
-import static com.winemall.order.orders.persistence.PaymentRows.COLUMNS;
+import static com.winemall.order.orders.persistence.PaymentRowMapper.COLUMNS;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
@@ -69,7 +69,7 @@ where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query(PaymentRows::payment)
+                .query(PaymentRowMapper::payment)
                 .list();
     }
 
@@ -130,7 +130,7 @@ select exists (select 1 from payment
     }
 
     private static Map<OrderId, Payment> byOrder(JdbcClient.StatementSpec statement) {
-        return statement.query(PaymentRows::payment).list().stream()
+        return statement.query(PaymentRowMapper::payment).list().stream()
                 .collect(Collectors.toMap(Payment::orderId, payment -> payment));
     }
 }

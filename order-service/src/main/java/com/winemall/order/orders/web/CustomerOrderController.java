@@ -38,14 +38,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/customers/{id}/orders")
 class CustomerOrderController {
 
-    private final NewOrders newOrders;
+    private final NewOrderService newOrders;
     private final OrderRepository orders;
     private final MemberClient members;
     private final SeparationOfDuties duties;
     private final AgeCheck age;
 
     CustomerOrderController(
-            NewOrders newOrders,
+            NewOrderService newOrders,
             OrderRepository orders,
             MemberClient members,
             SeparationOfDuties duties,

@@ -2,13 +2,13 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.AnswerTimeouts;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.OrderLimits;
-import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
+import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.OrderLimitPolicy;
+import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PayerListener;
-import com.winemall.order.orders.PickupCodes;
+import com.winemall.order.orders.PickupCodeGenerator;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder;
@@ -16,7 +16,7 @@ import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.Choice;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.TermsVersions;
+import com.winemall.order.shop.TermsVersionResolver;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -47,13 +47,13 @@ import org.springframework.web.bind.annotation.RestController;
 class OfflinePaymentController {
 
     private final OrderRepository orders;
-    private final OrderBatches batches;
-    private final OrderWatchers watchers;
-    private final AnswerTimeouts timeouts;
-    private final AvailablePaymentMethods offered;
-    private final OrderLimits limits;
-    private final LongHolds longHolds;
-    private final TermsVersions termsVersions;
+    private final OrderChangeService batches;
+    private final OrderWatcherRegistry watchers;
+    private final ResponseTimeoutPolicy timeouts;
+    private final PaymentMethodPolicy offered;
+    private final OrderLimitPolicy limits;
+    private final LongHoldPolicy longHolds;
+    private final TermsVersionResolver termsVersions;
     private final DataLossGate dataLossGate;
     private final PayerListener payers;
     private final CurrentSettings shop;
@@ -61,13 +61,13 @@ class OfflinePaymentController {
 
     OfflinePaymentController(
             OrderRepository orders,
-            OrderBatches batches,
-            OrderWatchers watchers,
-            AnswerTimeouts timeouts,
-            AvailablePaymentMethods offered,
-            OrderLimits limits,
-            LongHolds longHolds,
-            TermsVersions termsVersions,
+            OrderChangeService batches,
+            OrderWatcherRegistry watchers,
+            ResponseTimeoutPolicy timeouts,
+            PaymentMethodPolicy offered,
+            OrderLimitPolicy limits,
+            LongHoldPolicy longHolds,
+            TermsVersionResolver termsVersions,
             DataLossGate dataLossGate,
             PayerListener payers,
             CurrentSettings shop,
@@ -149,7 +149,7 @@ class OfflinePaymentController {
         return new Choice(
                 body.way(),
                 shop.get().paymentMethods().timeFor(body.way()),
-                PickupCodes.next(),
+                PickupCodeGenerator.next(),
                 body.fulfilment() == null
                         ? null
                         : body.fulfilment()

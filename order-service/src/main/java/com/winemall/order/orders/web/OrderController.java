@@ -2,7 +2,7 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -41,13 +41,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/orders")
 class OrderController {
 
-    private final NewOrders newOrders;
+    private final NewOrderService newOrders;
     private final OpeningGate opening;
     private final OrderRepository orders;
-    private final OrderWatchers watchers;
+    private final OrderWatcherRegistry watchers;
 
     OrderController(
-            NewOrders newOrders, OpeningGate opening, OrderRepository orders, OrderWatchers watchers) {
+            NewOrderService newOrders, OpeningGate opening, OrderRepository orders, OrderWatcherRegistry watchers) {
         this.newOrders = newOrders;
         this.opening = opening;
         this.orders = orders;

@@ -5,7 +5,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import java.util.Map;
 import java.util.UUID;
 
@@ -101,7 +101,7 @@ public interface OrderProblem {
                                     .formatted(max, backordered),
                             Map.of("max", max, "reserved", backordered));
             case PlaceOrder.Outcome.Closed(var holiday) -> holiday.refusal();
-            case PlaceOrder.Outcome.InProgress _ -> Idempotency.inProgress();
+            case PlaceOrder.Outcome.InProgress _ -> IdempotencyService.inProgress();
             case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->
                     new ProblemException(
                             UNPAID_LIMIT_REACHED,

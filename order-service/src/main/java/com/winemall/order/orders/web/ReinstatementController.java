@@ -2,10 +2,10 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.AnswerTimeouts;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.BuyerRepository;
-import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
@@ -45,9 +45,9 @@ class ReinstatementController {
             new Problem("NO_STOCK_TO_REINSTATE", 409, "Too few bottles are free for the order");
 
     private final OrderRepository orders;
-    private final OrderBatches batches;
-    private final OrderWatchers watchers;
-    private final AnswerTimeouts timeouts;
+    private final OrderChangeService batches;
+    private final OrderWatcherRegistry watchers;
+    private final ResponseTimeoutPolicy timeouts;
     private final StockClient stock;
     private final BuyerRepository buyers;
     private final DataLossGate dataLossGate;
@@ -56,9 +56,9 @@ class ReinstatementController {
 
     ReinstatementController(
             OrderRepository orders,
-            OrderBatches batches,
-            OrderWatchers watchers,
-            AnswerTimeouts timeouts,
+            OrderChangeService batches,
+            OrderWatcherRegistry watchers,
+            ResponseTimeoutPolicy timeouts,
             StockClient stock,
             BuyerRepository buyers,
             DataLossGate dataLossGate,

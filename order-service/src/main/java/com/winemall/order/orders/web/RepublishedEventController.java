@@ -3,7 +3,7 @@ package com.winemall.order.orders.web;
 import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.audit.order.RepublishedEventApi;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.UUID;
@@ -12,9 +12,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class RepublishedEventController implements RepublishedEventApi {
 
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
 
-    RepublishedEventController(OrderBatches batches) {
+    RepublishedEventController(OrderChangeService batches) {
         this.batches = batches;
     }
 

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.web;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.OrderLimits;
+import com.winemall.order.orders.OrderLimitPolicy;
 import com.winemall.order.orders.RaisedLimitRepository;
 import com.winemall.order.orders.RaisedLimitRepository.RaisedLimit;
 import com.winemall.order.shop.MemberClient;
@@ -41,11 +41,11 @@ class UnpaidLimitController {
     private static final Logger log = LoggerFactory.getLogger(UnpaidLimitController.class);
 
     private final RaisedLimitRepository raised;
-    private final OrderLimits limits;
+    private final OrderLimitPolicy limits;
     private final MemberClient members;
     private final Clock clock;
 
-    UnpaidLimitController(RaisedLimitRepository raised, OrderLimits limits, MemberClient members, Clock clock) {
+    UnpaidLimitController(RaisedLimitRepository raised, OrderLimitPolicy limits, MemberClient members, Clock clock) {
         this.raised = raised;
         this.limits = limits;
         this.members = members;

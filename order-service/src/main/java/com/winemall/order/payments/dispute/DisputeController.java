@@ -2,9 +2,9 @@ package com.winemall.order.payments.dispute;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.DisputeRepository;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
-import com.winemall.order.payments.PaymentRefunds;
+import com.winemall.order.payments.RefundTrigger;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -34,10 +34,10 @@ class DisputeController {
             new Problem("NOT_DISPUTED", 409, "The order has no open dispute");
 
     private final DisputeRepository disputes;
-    private final OrderBatches batches;
-    private final PaymentRefunds refunds;
+    private final OrderChangeService batches;
+    private final RefundTrigger refunds;
 
-    DisputeController(DisputeRepository disputes, OrderBatches batches, PaymentRefunds refunds) {
+    DisputeController(DisputeRepository disputes, OrderChangeService batches, RefundTrigger refunds) {
         this.disputes = disputes;
         this.batches = batches;
         this.refunds = refunds;

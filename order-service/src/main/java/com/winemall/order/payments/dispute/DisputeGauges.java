@@ -1,14 +1,14 @@
 package com.winemall.order.payments.dispute;
 
 import com.winemall.order.orders.DisputeRepository;
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import org.springframework.stereotype.Component;
 
 /// The metric of open disputes.
 @Component
 class DisputeGauges {
 
-    DisputeGauges(DisputeRepository disputes, PolledGauges gauges) {
+    DisputeGauges(DisputeRepository disputes, GaugePoller gauges) {
         gauges.count(
                 "winemall.payment.disputes",
                 "disputes that are not decided",

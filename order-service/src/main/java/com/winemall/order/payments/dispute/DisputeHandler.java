@@ -2,7 +2,7 @@ package com.winemall.order.payments.dispute;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.DisputeRepository;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import java.util.List;
@@ -14,9 +14,9 @@ import org.springframework.stereotype.Component;
 public class DisputeHandler {
 
     private final DisputeRepository disputes;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
 
-    DisputeHandler(DisputeRepository disputes, OrderBatches batches) {
+    DisputeHandler(DisputeRepository disputes, OrderChangeService batches) {
         this.disputes = disputes;
         this.batches = batches;
     }

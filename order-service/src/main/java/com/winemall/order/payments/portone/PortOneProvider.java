@@ -12,7 +12,7 @@ import com.winemall.order.payments.ProviderGuard;
 import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.Providers;
 import com.winemall.starter.secret.Secret;
-import com.winemall.starter.secret.WebhookSignatures;
+import com.winemall.starter.secret.WebhookSigner;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -44,7 +44,7 @@ class PortOneProvider implements PaymentProvider {
     private static final int EVENTS_MAX = 1000;
 
     private final PortOneClient http;
-    private final WebhookSignatures signatures;
+    private final WebhookSigner signatures;
     private final String storeId;
     private final Map<String, String> window = new HashMap<>();
     private final Supplier<PaymentMode> mode;
@@ -67,7 +67,7 @@ class PortOneProvider implements PaymentProvider {
             window.put("cashReceiptType", settings.cashReceipt().name());
         }
         this.signatures =
-                new WebhookSignatures(
+                new WebhookSigner(
                         SETTINGS + "webhook-secret",
                         require("webhook-secret", Secret.valueOf(settings.webhookSecret())),
                         WEBHOOK_TOLERANCE,
@@ -173,9 +173,9 @@ class PortOneProvider implements PaymentProvider {
                                 "currentCancellableAmount",
                                 request.left(),
                                 "reason",
-                                PortOneRecords.REFUND + request.name()));
+                                PortOneResponseMapper.REFUND + request.name()));
         if (reply.isDone()) {
-            return PortOneRecords.answer(reply.body().path("cancellation"));
+            return PortOneResponseMapper.answer(reply.body().path("cancellation"));
         }
         if (!reply.isRefused() || isUnderWay(reply)) {
             return new Unknown(reason(reply));
@@ -195,7 +195,7 @@ class PortOneProvider implements PaymentProvider {
         var reply = http.payment(charge.orderId());
         return isUnknownPayment(reply)
                 ? new NotKnown()
-                : PortOneRecords.intent(reply.body())
+                : PortOneResponseMapper.intent(reply.body())
                         .map(Found.class::cast)
                         .orElseGet(() -> new Unknown(reason(reply)));
     }
@@ -225,12 +225,12 @@ class PortOneProvider implements PaymentProvider {
 
     /// Returns empty if the payment does not belong to an order of this shop.
     private Optional<LedgerEntry> entry(JsonNode event) {
-        return PortOneRecords.orderId(event)
+        return PortOneResponseMapper.orderId(event)
                 .map(order -> {
                     long amount = event.path("totalAmount").path("total").asLong();
                     if (event.path("type").asString("").equals("PAID")) {
                         return new LedgerEntry(
-                                order, Money.CAPTURED, amount, 0, PortOneRecords.mode(event));
+                                order, Money.CAPTURED, amount, 0, PortOneResponseMapper.mode(event));
                     }
                     // The event does not say how much was refunded in total, so the payment is
                     // looked up.
@@ -249,7 +249,7 @@ class PortOneProvider implements PaymentProvider {
         }
         try {
             var webhook = json.readTree(body);
-            return PortOneRecords.orderId(webhook.path("data"))
+            return PortOneResponseMapper.orderId(webhook.path("data"))
                     .<Notice>map(order ->
                             switch (webhook.path("type").asString("")) {
                                 case "Transaction.Paid" ->

@@ -1,13 +1,13 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import org.springframework.stereotype.Component;
 
 /// The metric of open differences.
 @Component
 class DifferenceGauges {
 
-    DifferenceGauges(PaymentDifferenceRepository differences, PolledGauges gauges) {
+    DifferenceGauges(PaymentDifferenceRepository differences, GaugePoller gauges) {
         gauges.count(
                 "winemall.payment.differences",
                 "differences from the provider's ledger that are neither settled nor acknowledged",

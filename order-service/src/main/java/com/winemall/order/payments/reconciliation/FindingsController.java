@@ -10,9 +10,9 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class FindingsController implements DoubtsApi {
 
-    private final OrdersInDoubt inDoubt;
+    private final OrderInDoubtService inDoubt;
 
-    FindingsController(OrdersInDoubt inDoubt) {
+    FindingsController(OrderInDoubtService inDoubt) {
         this.inDoubt = inDoubt;
     }
 

@@ -1,12 +1,12 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.winemall.audit.Repairs;
+import com.winemall.audit.RepairService;
 import com.winemall.audit.order.KnownOrder;
 import com.winemall.audit.order.OrderRepairApi;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ReducedLine;
-import com.winemall.order.orders.LostOrders;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderRecoveryService;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentProvider;
@@ -30,16 +30,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class OrderRepairController implements OrderRepairApi {
 
-    private final ProviderLedger ledger;
+    private final LedgerReconciler ledger;
     private final PaymentProvider provider;
-    private final OrderBatches batches;
-    private final LostOrders lostOrders;
+    private final OrderChangeService batches;
+    private final OrderRecoveryService lostOrders;
 
     OrderRepairController(
-            ProviderLedger ledger,
+            LedgerReconciler ledger,
             PaymentProvider provider,
-            OrderBatches batches,
-            LostOrders lostOrders) {
+            OrderChangeService batches,
+            OrderRecoveryService lostOrders) {
         this.ledger = ledger;
         this.provider = provider;
         this.batches = batches;
@@ -65,7 +65,7 @@ class OrderRepairController implements OrderRepairApi {
                         new OrderId(id),
                         it -> it.repairs().keep(intent, body.refunded(), body.restocked()));
         if (!isKept.orElse(false)) {
-            throw Repairs.outdated();
+            throw RepairService.outdated();
         }
     }
 
@@ -81,7 +81,7 @@ class OrderRepairController implements OrderRepairApi {
         } else if (!lostOrders.cancel(order, customer, body.lines(), intent, body.message())
                 && !batches.change(order, it -> it.repairs().end(intent, body.message()))
                         .orElseThrow()) {
-            throw Repairs.outdated();
+            throw RepairService.outdated();
         }
     }
 

@@ -24,7 +24,7 @@ public class ReconciliationJob {
     private static final Logger log = LoggerFactory.getLogger(ReconciliationJob.class);
 
     private final LostPeriodRepository lostPeriods;
-    private final ProviderLedger ledger;
+    private final LedgerReconciler ledger;
     private final PaymentDifferenceRepository differences;
     private final ReconciliationSettings settings;
     private final CronExpression schedule;
@@ -32,7 +32,7 @@ public class ReconciliationJob {
 
     ReconciliationJob(
             LostPeriodRepository lostPeriods,
-            ProviderLedger ledger,
+            LedgerReconciler ledger,
             PaymentDifferenceRepository differences,
             ReconciliationSettings settings,
             Clock clock) {

@@ -2,7 +2,7 @@ package com.winemall.order.payments.refund;
 
 import com.winemall.order.orders.RefundRepository;
 import com.winemall.order.orders.core.refunds.RefundState;
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -19,8 +19,8 @@ class RefundGauges {
     private final Clock clock;
     private final Supplier<List<RefundRepository.Waiting>> latest;
 
-    RefundGauges(RefundRepository refunds, Clock clock, PolledGauges gauges, MeterRegistry meters) {
-        this.latest = gauges.poll(PolledGauges.INTERVAL, List.of(), refunds::waiting);
+    RefundGauges(RefundRepository refunds, Clock clock, GaugePoller gauges, MeterRegistry meters) {
+        this.latest = gauges.poll(GaugePoller.INTERVAL, List.of(), refunds::waiting);
         this.clock = clock;
         for (var state : RefundState.values()) {
             if (!state.isPaid()) {

@@ -3,7 +3,7 @@ package com.winemall.order.payments.refund;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.DueConditions;
 import com.winemall.order.orders.OrderBatchListener;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.RefundRepository;
@@ -13,7 +13,7 @@ import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundSteps;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.orders.core.rules.RefundRules;
-import com.winemall.order.payments.PaymentRefunds;
+import com.winemall.order.payments.RefundTrigger;
 import com.winemall.order.payments.dispute.DisputeHandler;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
@@ -29,14 +29,14 @@ import org.springframework.stereotype.Component;
 
 /// Calls the provider for each refund that is due, until the refund is finished.
 @Component
-class RefundJob extends LeasedJob<Refund> implements PaymentRefunds, OrderBatchListener {
+class RefundJob extends LeasedJob<Refund> implements RefundTrigger, OrderBatchListener {
 
     private static final int CALLS_MAX = 16;
     private static final Logger log = LoggerFactory.getLogger(RefundJob.class);
 
     private final RefundRepository refunds;
     private final OrderRepository orders;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final PaymentRepository payments;
     private final Supplier<RefundSteps> steps;
     private final Clock clock;
@@ -44,7 +44,7 @@ class RefundJob extends LeasedJob<Refund> implements PaymentRefunds, OrderBatchL
     RefundJob(
             RefundRepository refunds,
             OrderRepository orders,
-            OrderBatches batches,
+            OrderChangeService batches,
             PaymentRepository payments,
             PaymentProvider provider,
             DisputeHandler disputes,

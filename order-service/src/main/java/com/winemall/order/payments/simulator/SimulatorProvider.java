@@ -10,7 +10,7 @@ import com.winemall.order.payments.http.ProviderClient;
 import com.winemall.order.payments.http.ProviderClient.Reply;
 import com.winemall.settings.Providers;
 import com.winemall.starter.secret.SecretSetting;
-import com.winemall.starter.secret.WebhookSignatures;
+import com.winemall.starter.secret.WebhookSigner;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,7 +49,7 @@ class SimulatorProvider implements PaymentProvider {
 
     private final ProviderClient http;
     private final Supplier<PaymentMode> mode;
-    private final @Nullable WebhookSignatures signatures;
+    private final @Nullable WebhookSigner signatures;
     private final JsonMapper json = JsonMapper.builder().build();
 
     SimulatorProvider(
@@ -64,7 +64,7 @@ class SimulatorProvider implements PaymentProvider {
         this.signatures =
                 settings.webhookSecret() == null
                         ? null
-                        : new WebhookSignatures(
+                        : new WebhookSigner(
                                 WEBHOOK_SECRET,
                                 settings.webhookSecret(),
                                 WEBHOOK_TOLERANCE,

@@ -153,7 +153,7 @@ class StripeProvider implements PaymentProvider {
                         .setCaptureMethod(PaymentIntentCreateParams.CaptureMethod.MANUAL)
                         .addAllowedPaymentMethodType(
                                 PaymentIntentCreateParams.AllowedPaymentMethodType.CARD)
-                        .putMetadata(StripeEvents.ORDER, charge.orderId().toString())
+                        .putMetadata(StripeEventParser.ORDER, charge.orderId().toString())
                         .build();
         var key = key(charge.orderId() + "/payment/" + charge.attempt());
         return calls.send(stripe -> stripe.paymentIntents().create(params, key)).getId();
@@ -248,12 +248,12 @@ class StripeProvider implements PaymentProvider {
                 RefundCreateParams.builder()
                         .setPaymentIntent(idOf(charge))
                         .setAmount(StripeAmounts.toStripe(request.amount(), mode.get().currency()))
-                        .putMetadata(StripeRecords.PART, request.name())
-                        .putMetadata(StripeEvents.ORDER, charge.orderId().toString())
+                        .putMetadata(StripeResponseMapper.PART, request.name())
+                        .putMetadata(StripeEventParser.ORDER, charge.orderId().toString())
                         .build();
         var key = key(charge.orderId() + "/refund/" + request.name());
         try {
-            return StripeRecords.answer(calls.send(stripe -> stripe.refunds().create(params, key)));
+            return StripeResponseMapper.answer(calls.send(stripe -> stripe.refunds().create(params, key)));
         } catch (StripeApiClient.CallFailedException e) {
             if (!(e.authorization() instanceof Declined)) {
                 return new Unknown(e.reason());
@@ -272,7 +272,7 @@ class StripeProvider implements PaymentProvider {
         try {
             return Optional.ofNullable(charge.reference())
                     .flatMap(this::look)
-                    .map(intent -> StripeRecords.intent(intent, disputesOf(intent)))
+                    .map(intent -> StripeResponseMapper.intent(intent, disputesOf(intent)))
                     .orElseGet(NotKnown::new);
         } catch (StripeApiClient.CallFailedException e) {
             return new Unknown(e.reason());
@@ -335,7 +335,7 @@ class StripeProvider implements PaymentProvider {
                         .build();
         var params =
                 EventListParams.builder()
-                        .addAllType(StripeEvents.MONEY_MOVED)
+                        .addAllType(StripeEventParser.MONEY_MOVED)
                         .setCreated(created)
                         .setLimit(EVENTS_MAX)
                         .setStartingAfter(cursor)
@@ -345,7 +345,7 @@ class StripeProvider implements PaymentProvider {
             var entries =
                     events.getData().stream()
                             .map(event -> event.getDataObjectDeserializer().getRawJson())
-                            .flatMap(object -> StripeEvents.entry(object).stream())
+                            .flatMap(object -> StripeEventParser.entry(object).stream())
                             .toList();
             return new LedgerPage(
                     entries, events.getHasMore() ? events.getData().getLast().getId() : null);
@@ -356,14 +356,14 @@ class StripeProvider implements PaymentProvider {
 
     @Override
     public Notice read(Map<String, String> headers, byte[] body) {
-        return StripeEvents.read(headers, body, webhookSecret, clock, this::aboutIntent);
+        return StripeEventParser.read(headers, body, webhookSecret, clock, this::aboutIntent);
     }
 
     private Notice aboutIntent(String id) {
         try {
             return look(id).flatMap(intent ->
-                            StripeEvents.orderId(
-                                    intent.getMetadata().getOrDefault(StripeEvents.ORDER, "")))
+                            StripeEventParser.orderId(
+                                    intent.getMetadata().getOrDefault(StripeEventParser.ORDER, "")))
                     .<Notice>map(order -> new About(order, null))
                     .orElseGet(Irrelevant::new);
         } catch (StripeApiClient.CallFailedException e) {

@@ -4,7 +4,7 @@ import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.order.orders.web.AvailablePaymentMethods;
+import com.winemall.order.orders.web.PaymentMethodPolicy;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
@@ -32,13 +32,13 @@ import org.springframework.web.bind.annotation.RestController;
 class OrderPaymentMethodsController {
 
     private final OrderRepository orders;
-    private final AvailablePaymentMethods offered;
+    private final PaymentMethodPolicy offered;
     private final CurrentSettings settings;
     private final Supplier<OrderSettings> orderSettings;
 
     OrderPaymentMethodsController(
             OrderRepository orders,
-            AvailablePaymentMethods offered,
+            PaymentMethodPolicy offered,
             CurrentSettings settings,
             Supplier<OrderSettings> orderSettings) {
         this.orders = orders;

@@ -5,7 +5,7 @@ import static com.winemall.order.orders.web.OrderProblem.refused;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.CheckoutCommits;
+import com.winemall.order.orders.CheckoutGroupCommitter;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PayerListener;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
@@ -18,14 +18,14 @@ import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.provider.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.rules.OrderSettings;
-import com.winemall.order.orders.web.AvailablePaymentMethods;
+import com.winemall.order.orders.web.PaymentMethodPolicy;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.payments.PayOrderHandler;
 import com.winemall.order.shop.DataLossGate;
-import com.winemall.order.shop.TermsVersions;
+import com.winemall.order.shop.TermsVersionResolver;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
@@ -60,24 +60,24 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 class PaymentController {
 
     private final OrderRepository orders;
-    private final AvailablePaymentMethods methods;
-    private final TermsVersions termsVersions;
+    private final PaymentMethodPolicy methods;
+    private final TermsVersionResolver termsVersions;
     private final Supplier<OrderSettings> settings;
     private final PayOrderHandler paying;
     private final PaymentProvider provider;
     private final DataLossGate dataLossGate;
-    private final CheckoutCommits checkouts;
+    private final CheckoutGroupCommitter checkouts;
     private final PayerListener payers;
 
     PaymentController(
             OrderRepository orders,
-            AvailablePaymentMethods methods,
-            TermsVersions termsVersions,
+            PaymentMethodPolicy methods,
+            TermsVersionResolver termsVersions,
             Supplier<OrderSettings> settings,
             PayOrderHandler paying,
             PaymentProvider provider,
             DataLossGate dataLossGate,
-            CheckoutCommits checkouts,
+            CheckoutGroupCommitter checkouts,
             PayerListener payers) {
         this.orders = orders;
         this.methods = methods;

@@ -1,6 +1,6 @@
 package com.winemall.order.payments.webhook;
 
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.core.order.Order;
@@ -16,7 +16,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.payments.PayOrderHandler;
-import com.winemall.order.payments.PaymentRefunds;
+import com.winemall.order.payments.RefundTrigger;
 import com.winemall.order.payments.dispute.DisputeHandler;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,20 +35,20 @@ class PaymentNoticeHandler {
     private final PaymentProvider provider;
     private final PayOrderHandler paying;
     private final PaymentRepository payments;
-    private final PaymentRefunds refunds;
+    private final RefundTrigger refunds;
     private final DisputeHandler disputes;
     private final OrderRepository orders;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final Clock clock;
 
     PaymentNoticeHandler(
             PaymentProvider provider,
             PayOrderHandler paying,
             PaymentRepository payments,
-            PaymentRefunds refunds,
+            RefundTrigger refunds,
             DisputeHandler disputes,
             OrderRepository orders,
-            OrderBatches batches,
+            OrderChangeService batches,
             Clock clock) {
         this.provider = provider;
         this.paying = paying;

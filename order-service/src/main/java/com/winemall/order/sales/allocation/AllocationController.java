@@ -13,8 +13,8 @@ import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SaleStatus;
-import com.winemall.order.sales.web.KnownSales;
-import com.winemall.order.sales.web.SaleViews;
+import com.winemall.order.sales.web.SaleFinder;
+import com.winemall.order.sales.web.SaleViewAssembler;
 import com.winemall.starter.clients.api.SaleStory;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
@@ -46,18 +46,18 @@ class AllocationController {
     private final AllocationRepository allocations;
     private final SaleRepository sales;
     private final StoryRepository stories;
-    private final KnownSales known;
+    private final SaleFinder known;
     private final RunSaleHandler running;
-    private final SaleViews views;
+    private final SaleViewAssembler views;
     private final Clock clock;
 
     AllocationController(
             AllocationRepository allocations,
             SaleRepository sales,
             StoryRepository stories,
-            KnownSales known,
+            SaleFinder known,
             RunSaleHandler running,
-            SaleViews views,
+            SaleViewAssembler views,
             Clock clock) {
         this.allocations = allocations;
         this.sales = sales;
@@ -184,7 +184,7 @@ class AllocationController {
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody Leftover body) {
-        var allocation = KnownSales.itemOf(known.allocation(id), productId);
+        var allocation = SaleFinder.itemOf(known.allocation(id), productId);
         var leftover = known.requireValid(body, allocation.plan(), "");
         views.done(id, running.choose(allocation.id(), leftover));
         return one(id);

@@ -5,7 +5,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.sale.Offer;
-import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.shop.MemberClient;
 import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.ProblemCodes;
@@ -40,10 +40,10 @@ class AllocationListController {
             List.of("quantity", "taken", "declined", "wished", "granted", "given", "paid");
 
     private final SaleRepository sales;
-    private final KnownSales known;
+    private final SaleFinder known;
     private final MemberClient members;
 
-    AllocationListController(SaleRepository sales, KnownSales known, MemberClient members) {
+    AllocationListController(SaleRepository sales, SaleFinder known, MemberClient members) {
         this.sales = sales;
         this.known = known;
         this.members = members;
@@ -62,7 +62,7 @@ class AllocationListController {
             @RequestParam(required = false) @Nullable UUID productId,
             HttpServletRequest request) {
         var offer = known.allocation(id);
-        return listed(offer, KnownSales.indexOf(offer, productId), request);
+        return listed(offer, SaleFinder.indexOf(offer, productId), request);
     }
 
     /// @param shown the index of the item whose fields each row has at its top

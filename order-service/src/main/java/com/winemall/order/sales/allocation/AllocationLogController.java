@@ -2,7 +2,7 @@ package com.winemall.order.sales.allocation;
 
 import com.winemall.order.sales.AllocationRepository;
 import com.winemall.order.sales.AllocationRepository.LoggedAction;
-import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
@@ -25,9 +25,9 @@ import org.springframework.web.bind.annotation.RestController;
 class AllocationLogController {
 
     private final AllocationRepository allocations;
-    private final KnownSales known;
+    private final SaleFinder known;
 
-    AllocationLogController(AllocationRepository allocations, KnownSales known) {
+    AllocationLogController(AllocationRepository allocations, SaleFinder known) {
         this.allocations = allocations;
         this.known = known;
     }
@@ -45,7 +45,7 @@ class AllocationLogController {
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid Paging paging) {
         paging.refuseAfter();
-        var allocation = KnownSales.itemOf(known.allocation(id), productId);
+        var allocation = SaleFinder.itemOf(known.allocation(id), productId);
         return PageOf.of(
                 allocations.log(allocation.id(), paging.offset(), paging.size()),
                 paging,

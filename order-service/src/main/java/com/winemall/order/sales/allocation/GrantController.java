@@ -1,13 +1,13 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.allocation.ShareView.ShareOrder;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblem;
-import com.winemall.order.sales.web.SaleViews;
+import com.winemall.order.sales.web.SaleViewAssembler;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.HolidayCache;
 import com.winemall.order.shop.MemberClient;
@@ -17,7 +17,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -51,22 +51,22 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "List")
 class GrantController {
 
-    private final KnownSales known;
-    private final SaleChanges changes;
-    private final SaleViews views;
+    private final SaleFinder known;
+    private final SaleChangeService changes;
+    private final SaleViewAssembler views;
     private final AgeCheck age;
     private final MemberClient members;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
     private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
 
     GrantController(
-            KnownSales known,
-            SaleChanges changes,
-            SaleViews views,
+            SaleFinder known,
+            SaleChangeService changes,
+            SaleViewAssembler views,
             AgeCheck age,
             MemberClient members,
-            Idempotency idempotency,
+            IdempotencyService idempotency,
             HolidayCache holidays,
             DataLossGate dataLossGate) {
         this.known = known;
@@ -137,7 +137,7 @@ class GrantController {
     private AllocationOrder place(
             UUID id, @Nullable UUID productId, CustomerId customer, int units, Caller staff) {
         return changes.change(
-                        KnownSales.itemOf(known.allocation(id), productId).id(),
+                        SaleFinder.itemOf(known.allocation(id), productId).id(),
                         it ->
                                 views.placed(
                                         it.current(),

@@ -1,15 +1,15 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.core.rules.NewAllocationList;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.core.sale.SaleRefusal;
-import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblem;
-import com.winemall.order.sales.web.SaleViews;
+import com.winemall.order.sales.web.SaleViewAssembler;
 import com.winemall.order.shop.MemberClient;
 import com.winemall.spreadsheets.ColumnChoice;
-import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
@@ -42,18 +42,18 @@ class NewListController {
     private static final String CSV = "text/csv";
     private static final String FILE = MediaType.APPLICATION_OCTET_STREAM_VALUE;
 
-    private final KnownSales known;
-    private final SaleChanges changes;
-    private final SaleViews views;
+    private final SaleFinder known;
+    private final SaleChangeService changes;
+    private final SaleViewAssembler views;
     private final MemberClient members;
-    private final ColumnChoices choices;
+    private final ColumnChoiceService choices;
 
     NewListController(
-            KnownSales known,
-            SaleChanges changes,
-            SaleViews views,
+            SaleFinder known,
+            SaleChangeService changes,
+            SaleViewAssembler views,
             MemberClient members,
-            ColumnChoices choices) {
+            ColumnChoiceService choices) {
         this.known = known;
         this.changes = changes;
         this.views = views;

@@ -3,7 +3,7 @@ package com.winemall.order.sales.allocation;
 import com.winemall.audit.Resync;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.SaleChangeService;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.springframework.context.annotation.Bean;
@@ -14,7 +14,7 @@ class OfferRepair {
 
     /// Each missing item is `ALLOCATION_OFFERED` and the id of a customer.
     @Bean
-    Resync sendOffersAgain(SaleChanges sales) {
+    Resync sendOffersAgain(SaleChangeService sales) {
         return new Resync(
                 "offers",
                 gap -> {

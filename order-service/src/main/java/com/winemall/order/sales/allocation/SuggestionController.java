@@ -3,7 +3,7 @@ package com.winemall.order.sales.allocation;
 import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
@@ -34,13 +34,13 @@ import org.springframework.web.bind.annotation.RestController;
 class SuggestionController {
 
     private final SaleRepository sales;
-    private final KnownSales known;
+    private final SaleFinder known;
     private final BuyerRepository buyers;
     private final MemberClient members;
     private final Clock clock;
 
     SuggestionController(
-            SaleRepository sales, KnownSales known, BuyerRepository buyers, MemberClient members, Clock clock) {
+            SaleRepository sales, SaleFinder known, BuyerRepository buyers, MemberClient members, Clock clock) {
         this.sales = sales;
         this.known = known;
         this.buyers = buyers;
@@ -72,7 +72,7 @@ class SuggestionController {
             @RequestParam(defaultValue = "6") @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX)
                     int perCustomer) {
         var offer = known.allocation(id);
-        int shown = KnownSales.indexOf(offer, productId);
+        int shown = SaleFinder.indexOf(offer, productId);
         var units =
                 offer.items().stream()
                         .map(it ->

@@ -69,7 +69,7 @@ class DrandBeaconClient implements Beacon {
     @Override
     public boolean canVerify() {
         try {
-            RoundSignatures.verify(KNOWN_ROUND, KNOWN_SIGNATURE);
+            RoundSignatureVerifier.verify(KNOWN_ROUND, KNOWN_SIGNATURE);
             return true;
         } catch (IllegalStateException | IllegalArgumentException e) {
             log.atError().setCause(e).log("known round of the beacon not verified");
@@ -89,7 +89,7 @@ class DrandBeaconClient implements Beacon {
                     http.get()
                             .uri(address, round.chainHash(), round.round())
                             .exchangeForRequiredValue((_, answer) -> signatureOf(answer));
-            return Optional.of(RoundSignatures.verify(round, signature));
+            return Optional.of(RoundSignatureVerifier.verify(round, signature));
         } catch (RestClientException | JacksonException | IllegalArgumentException e) {
             log.atWarn()
                     .addKeyValue("relay", relay)

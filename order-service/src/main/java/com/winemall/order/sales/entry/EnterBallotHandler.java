@@ -6,9 +6,9 @@ import com.winemall.contracts.order.SaleNotice;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.PackSizeRepository;
-import com.winemall.order.sales.BallotReceipts;
+import com.winemall.order.sales.BallotReceiptSigner;
 import com.winemall.order.sales.BallotRepository;
-import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.StaffDecisionRepository;
 import com.winemall.order.sales.core.ballot.BallotEntry;
@@ -50,7 +50,7 @@ public class EnterBallotHandler {
     private final BuyerRepository buyers;
     private final PackSizeRepository packSizes;
     private final StaffDecisionRepository decisions;
-    private final BallotReceipts receipts;
+    private final BallotReceiptSigner receipts;
     private final Outbox outbox;
     private final Clock clock;
 
@@ -60,7 +60,7 @@ public class EnterBallotHandler {
             BuyerRepository buyers,
             PackSizeRepository packSizes,
             StaffDecisionRepository decisions,
-            BallotReceipts receipts,
+            BallotReceiptSigner receipts,
             Outbox outbox,
             Clock clock) {
         this.ballots = ballots;
@@ -111,7 +111,7 @@ public class EnterBallotHandler {
                 accepted.values().stream()
                         .map(BallotRepository.Entrant::entry)
                         .filter(it -> changed.contains(it.customerId()))
-                        .map(it -> SaleChanges.outgoing(confirmation(offer, it, rules.now())))
+                        .map(it -> SaleChangeService.outgoing(confirmation(offer, it, rules.now())))
                         .toList());
         return answers;
     }
@@ -181,7 +181,7 @@ public class EnterBallotHandler {
                             ticketOf(rules.now()),
                             rules.offer().first().plan().name(),
                             rules.now());
-            outbox.add(SaleChanges.outgoing(notice));
+            outbox.add(SaleChangeService.outgoing(notice));
         }
         return refusal;
     }
@@ -230,7 +230,7 @@ public class EnterBallotHandler {
     }
 
     private void tell(SaleNotice notice, String fact) {
-        outbox.add(List.of(SaleChanges.outgoing(notice)));
+        outbox.add(List.of(SaleChangeService.outgoing(notice)));
         log.atInfo()
                 .addKeyValue("saleId", notice.saleId())
                 .addKeyValue("customerId", notice.customerId())

@@ -232,7 +232,7 @@ public class EnterReleaseHandler {
         history.add(entry.sale().id(), entry.customerId(), outcome, clock.instant());
     }
 
-    /// Returns null unless the history lists this refusal. [ReleaseAdmissions] records admissions
+    /// Returns null unless the history lists this refusal. [ReleaseAdmissionHandler] records admissions
     /// and waitlist places, because those are stored even if their request fails.
     private static @Nullable EntryOutcome refusalOf(AdmissionResult answer) {
         return switch (answer) {

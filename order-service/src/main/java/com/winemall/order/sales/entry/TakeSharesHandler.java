@@ -2,7 +2,7 @@ package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.shares.AllocationOrderResult;
 import com.winemall.starter.database.commit.CommitOwner;
@@ -33,13 +33,13 @@ public class TakeSharesHandler implements CommitOwner {
     private static final Linger LINGER = new Linger(Duration.ofMillis(1), Duration.ofMillis(100));
     private static final int QUEUE_MAX = 5_000;
 
-    private final SaleChanges changes;
+    private final SaleChangeService changes;
     private final SaleRepository sales;
     private final Clock clock;
     private final GroupCommit<List<EnterSale>, List<AllocationOrderResult>> commits;
 
     TakeSharesHandler(
-            SaleChanges changes, SaleRepository sales, Clock clock, TransactionOperations transaction) {
+            SaleChangeService changes, SaleRepository sales, Clock clock, TransactionOperations transaction) {
         this.changes = changes;
         this.sales = sales;
         this.clock = clock;

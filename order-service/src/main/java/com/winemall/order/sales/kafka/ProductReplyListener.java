@@ -9,7 +9,7 @@ import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.ExtensionReplyHandler;
 import com.winemall.order.orders.ShortageHandler;
-import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.SaleChangeService;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
@@ -24,11 +24,11 @@ import org.springframework.stereotype.Component;
 class ProductReplyListener implements PollListener<OrderReply> {
 
     private final ShortageHandler shortages;
-    private final SaleChanges sales;
+    private final SaleChangeService sales;
     private final ExtensionReplyHandler extensions;
 
     ProductReplyListener(
-            ShortageHandler shortages, SaleChanges sales, ExtensionReplyHandler extensions) {
+            ShortageHandler shortages, SaleChangeService sales, ExtensionReplyHandler extensions) {
         this.shortages = shortages;
         this.sales = sales;
         this.extensions = extensions;

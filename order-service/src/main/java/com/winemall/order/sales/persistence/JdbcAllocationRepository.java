@@ -7,7 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.BuyerRepository;
-import com.winemall.order.orders.WireNames;
+import com.winemall.order.orders.WireNameConverterFactory;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.sales.AllocationRepository;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry;
@@ -193,7 +193,7 @@ class JdbcAllocationRepository implements AllocationRepository {
                 .param("id", id.value())
                 .param("offset", offset)
                 .param("size", size)
-                .query(new SimplePropertyRowMapper<>(LoggedAction.class, WireNames.CONVERSIONS))
+                .query(new SimplePropertyRowMapper<>(LoggedAction.class, WireNameConverterFactory.CONVERSIONS))
                 .list();
     }
 

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.review;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.payments.PaymentSteps;
 import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.orders.core.provider.PaymentProvider.CardFound;
@@ -32,13 +32,13 @@ class OrderReviewJob extends LeasedJob<ReviewRepository.Due> {
     private final ReviewRepository reviews;
     private final PaymentSteps.Attempts payments;
     private final PaymentProvider provider;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
 
     OrderReviewJob(
             ReviewRepository reviews,
             PaymentSteps.Attempts payments,
             PaymentProvider provider,
-            OrderBatches batches,
+            OrderChangeService batches,
             Clock clock) {
         super("order-reviews", CALLS_MAX, LEASE, clock);
         this.reviews = reviews;

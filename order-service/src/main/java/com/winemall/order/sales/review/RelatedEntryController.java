@@ -1,7 +1,7 @@
 package com.winemall.order.sales.review;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.web.PageOf;
@@ -25,10 +25,10 @@ import org.springframework.web.bind.annotation.RestController;
 class RelatedEntryController {
 
     private final RelatedEntryRepository related;
-    private final KnownSales known;
+    private final SaleFinder known;
     private final MemberClient members;
 
-    RelatedEntryController(RelatedEntryRepository related, KnownSales known, MemberClient members) {
+    RelatedEntryController(RelatedEntryRepository related, SaleFinder known, MemberClient members) {
         this.related = related;
         this.known = known;
         this.members = members;

@@ -2,13 +2,13 @@ package com.winemall.order.sales.review;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.web.OrderProblem;
-import com.winemall.order.sales.web.KnownSales;
+import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.shop.MemberClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
@@ -41,16 +41,16 @@ class ReviewController {
     private static final Logger log = LoggerFactory.getLogger(ReviewController.class);
 
     private final ReviewRepository reviews;
-    private final KnownSales known;
+    private final SaleFinder known;
     private final OrderRepository orders;
-    private final OrderBatches batches;
+    private final OrderChangeService batches;
     private final MemberClient members;
 
     ReviewController(
             ReviewRepository reviews,
-            KnownSales known,
+            SaleFinder known,
             OrderRepository orders,
-            OrderBatches batches,
+            OrderChangeService batches,
             MemberClient members) {
         this.reviews = reviews;
         this.known = known;

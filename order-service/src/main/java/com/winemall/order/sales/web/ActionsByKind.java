@@ -3,13 +3,13 @@ package com.winemall.order.sales.web;
 import com.winemall.order.sales.core.sale.Sale;
 import org.springframework.stereotype.Component;
 
-/// Chooses the handler of a customer's request by the kind of the sale. [SaleEntries] makes that
+/// Chooses the handler of a customer's request by the kind of the sale. [SaleEntryHandler] makes that
 /// choice for entries.
 @Component
 record ActionsByKind(
-        ReleaseActions releases, AllocationActions allocations, BallotActions ballots) {
+        ReleaseActionHandler releases, AllocationActionHandler allocations, BallotActionHandler ballots) {
 
-    CustomerActions of(Sale sale) {
+    CustomerActionHandler of(Sale sale) {
         return switch (sale.kind()) {
             case RELEASE -> releases;
             case ALLOCATION -> allocations;

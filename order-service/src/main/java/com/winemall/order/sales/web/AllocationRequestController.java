@@ -3,14 +3,14 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.sales.AllocationRequestRepository;
 import com.winemall.order.sales.GrantRequestHandler;
 import com.winemall.order.sales.GrantRequestHandler.Outcome;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.web.CustomerActions.OwnRequest;
+import com.winemall.order.sales.web.CustomerActionHandler.OwnRequest;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.HolidayCache;
 import com.winemall.order.shop.OpeningGate;
@@ -57,8 +57,8 @@ class AllocationRequestController {
 
     private final AllocationRequestRepository requests;
     private final GrantRequestHandler granting;
-    private final OrderWatchers watchers;
-    private final KnownSales known;
+    private final OrderWatcherRegistry watchers;
+    private final SaleFinder known;
     private final ActionsByKind actions;
     private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
@@ -68,8 +68,8 @@ class AllocationRequestController {
     AllocationRequestController(
             AllocationRequestRepository requests,
             GrantRequestHandler granting,
-            OrderWatchers watchers,
-            KnownSales known,
+            OrderWatcherRegistry watchers,
+            SaleFinder known,
             ActionsByKind actions,
             HolidayCache holidays,
             DataLossGate dataLossGate,
@@ -102,7 +102,7 @@ class AllocationRequestController {
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId) {
-        var sale = KnownSales.itemOf(known.offer(id), productId);
+        var sale = SaleFinder.itemOf(known.offer(id), productId);
         return actions.of(sale).requestOf(sale, caller);
     }
 
@@ -143,7 +143,7 @@ class AllocationRequestController {
             @Valid @RequestBody NewRequest body) {
         opening.requireOpenFor(caller);
         holidays.requireOpen();
-        var sale = KnownSales.itemOf(known.offer(id), productId);
+        var sale = SaleFinder.itemOf(known.offer(id), productId);
         actions.of(sale).request(sale, caller, body.quantity());
         return OwnRequest.pending(body.quantity());
     }
@@ -169,7 +169,7 @@ class AllocationRequestController {
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId) {
-        var sale = KnownSales.itemOf(known.offer(id), productId);
+        var sale = SaleFinder.itemOf(known.offer(id), productId);
         actions.of(sale).withdrawRequest(sale, caller);
     }
 

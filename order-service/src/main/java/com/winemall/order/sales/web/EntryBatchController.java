@@ -1,6 +1,6 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.firstcome.batches.EntryBatches;
+import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -15,10 +15,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class EntryBatchController {
 
-    private final EntryBatches batches;
-    private final SaleEntries entries;
+    private final EntryBatchHandler batches;
+    private final SaleEntryHandler entries;
 
-    EntryBatchController(EntryBatches batches, SaleEntries entries) {
+    EntryBatchController(EntryBatchHandler batches, SaleEntryHandler entries) {
         this.batches = batches;
         this.entries = entries;
     }
@@ -26,7 +26,7 @@ class EntryBatchController {
     @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/entries")
     void enter(
-            @RequestBody EntryBatches.Batch batch,
+            @RequestBody EntryBatchHandler.Batch batch,
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {

@@ -5,7 +5,7 @@ import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -37,13 +37,13 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/events/{id}/entries")
 class EntryController {
 
-    private final SaleEntries entries;
-    private final KnownSales known;
+    private final SaleEntryHandler entries;
+    private final SaleFinder known;
     private final ActionsByKind actions;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
 
     EntryController(
-            SaleEntries entries, KnownSales known, ActionsByKind actions, Idempotency idempotency) {
+            SaleEntryHandler entries, SaleFinder known, ActionsByKind actions, IdempotencyService idempotency) {
         this.entries = entries;
         this.known = known;
         this.actions = actions;
@@ -187,7 +187,7 @@ class EntryController {
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId) {
-        var sale = KnownSales.itemOf(known.offer(id), productId);
+        var sale = SaleFinder.itemOf(known.offer(id), productId);
         if (productId == null) {
             actions.of(sale).leave(sale, caller);
         } else {

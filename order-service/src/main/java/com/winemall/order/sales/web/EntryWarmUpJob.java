@@ -41,7 +41,7 @@ public class EntryWarmUpJob {
 
     private final SaleRepository sales;
     private final AdmissionService admissions;
-    private final EntryAnswers answers;
+    private final EntryResponseMapper answers;
     private final JsonMapper json;
     private final IdGenerator ids;
     private final Clock clock;
@@ -50,7 +50,7 @@ public class EntryWarmUpJob {
     EntryWarmUpJob(
             SaleRepository sales,
             AdmissionService admissions,
-            EntryAnswers answers,
+            EntryResponseMapper answers,
             JsonMapper json,
             IdGenerator ids,
             Clock clock) {
@@ -98,7 +98,7 @@ public class EntryWarmUpJob {
                                 admitted,
                                 new Eligibility(Grade.STANDARD, Set.of()))
                         .getBody());
-        json.writeValueAsString(EntryAnswers.notReady().document("/"));
+        json.writeValueAsString(EntryResponseMapper.notReady().document("/"));
         log.atInfo()
                 .addKeyValue("saleId", release.id())
                 .addKeyValue("millis", Duration.between(now, clock.instant()).toMillis())

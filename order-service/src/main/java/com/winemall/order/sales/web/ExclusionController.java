@@ -30,11 +30,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/events/{id}/exclusions/{customerId}")
 class ExclusionController {
 
-    private final KnownSales known;
-    private final BallotActions actions;
+    private final SaleFinder known;
+    private final BallotActionHandler actions;
     private final EnterBallotHandler entries;
 
-    ExclusionController(KnownSales known, BallotActions actions, EnterBallotHandler entries) {
+    ExclusionController(SaleFinder known, BallotActionHandler actions, EnterBallotHandler entries) {
         this.known = known;
         this.actions = actions;
         this.entries = entries;

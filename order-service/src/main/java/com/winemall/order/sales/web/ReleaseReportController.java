@@ -4,9 +4,9 @@ import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.postgres.LotRepository;
 import com.winemall.firstcome.proof.AdmissionLog;
-import com.winemall.firstcome.proof.AdmissionReceipts;
+import com.winemall.firstcome.proof.AdmissionReceiptSigner;
 import com.winemall.firstcome.upkeep.PoolAudit;
-import com.winemall.firstcome.upkeep.PoolAudits;
+import com.winemall.firstcome.upkeep.PoolAuditor;
 import com.winemall.order.sales.core.ballot.BallotFileKind;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.entry.EntryHistoryRepository;
@@ -45,25 +45,25 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @RequestMapping("/api/events")
 class ReleaseReportController {
 
-    private final BallotActions entrants;
+    private final BallotActionHandler entrants;
     private final PublishedBallotCache ballots;
     private final LotRepository lots;
-    private final KnownSales known;
+    private final SaleFinder known;
     private final StatisticsRecorder statistics;
-    private final PoolAudits audits;
+    private final PoolAuditor audits;
     private final AdmissionLog admissions;
-    private final AdmissionReceipts receipts;
+    private final AdmissionReceiptSigner receipts;
     private final EntryHistoryRepository history;
 
     ReleaseReportController(
-            BallotActions entrants,
+            BallotActionHandler entrants,
             PublishedBallotCache ballots,
             LotRepository lots,
-            KnownSales known,
+            SaleFinder known,
             StatisticsRecorder statistics,
-            PoolAudits audits,
+            PoolAuditor audits,
             AdmissionLog admissions,
-            AdmissionReceipts receipts,
+            AdmissionReceiptSigner receipts,
             EntryHistoryRepository history) {
         this.entrants = entrants;
         this.ballots = ballots;
@@ -109,7 +109,7 @@ class ReleaseReportController {
     AuditView audit(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
         known.release(id);
-        return audits.audit(KnownSales.itemOf(known.offer(id), productId).id().value())
+        return audits.audit(SaleFinder.itemOf(known.offer(id), productId).id().value())
                 .map(AuditView::of)
                 .orElseThrow(() ->
                         new ProblemException(
@@ -269,7 +269,7 @@ class ReleaseReportController {
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid Paging paging) {
         known.release(id);
-        var release = KnownSales.itemOf(known.offer(id), productId).id();
+        var release = SaleFinder.itemOf(known.offer(id), productId).id();
         return PageOf.of(
                 history.holders(release, paging), paging, () -> history.countHolders(release));
     }

@@ -34,12 +34,12 @@ import org.springframework.web.bind.annotation.RestController;
 class SaleCancellationController {
 
     private final RunSaleHandler running;
-    private final KnownSales known;
+    private final SaleFinder known;
     private final SaleRepository sales;
-    private final SaleViews views;
+    private final SaleViewAssembler views;
 
     SaleCancellationController(
-            RunSaleHandler running, KnownSales known, SaleRepository sales, SaleViews views) {
+            RunSaleHandler running, SaleFinder known, SaleRepository sales, SaleViewAssembler views) {
         this.running = running;
         this.known = known;
         this.sales = sales;
@@ -99,7 +99,7 @@ class SaleCancellationController {
             @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
         var offer = known.storedOffer(id);
         var items =
-                productId == null ? offer.items() : List.of(KnownSales.itemOf(offer, productId));
+                productId == null ? offer.items() : List.of(SaleFinder.itemOf(offer, productId));
         var last = productId == null ? offer.cancelledLast() : items;
         var cancellation = last.isEmpty() ? null : last.getFirst().cancellation();
         if (cancellation == null) {

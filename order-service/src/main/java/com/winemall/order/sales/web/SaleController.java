@@ -3,7 +3,7 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
-import com.winemall.order.sales.SaleChanges;
+import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.StoryRepository;
 import com.winemall.order.sales.core.sale.Beacon;
@@ -19,7 +19,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -64,11 +64,11 @@ class SaleController {
     private static final String LOCATION = "/api/events/";
 
     private final SaleRepository sales;
-    private final KnownSales known;
-    private final SaleViews views;
-    private final SaleChanges changes;
+    private final SaleFinder known;
+    private final SaleViewAssembler views;
+    private final SaleChangeService changes;
     private final RunSaleHandler running;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
     private final StoryRepository stories;
     private final ShopPictureRepository pictures;
     private final Beacon beacon;
@@ -76,11 +76,11 @@ class SaleController {
 
     SaleController(
             SaleRepository sales,
-            KnownSales known,
-            SaleViews views,
-            SaleChanges changes,
+            SaleFinder known,
+            SaleViewAssembler views,
+            SaleChangeService changes,
             RunSaleHandler running,
-            Idempotency idempotency,
+            IdempotencyService idempotency,
             StoryRepository stories,
             ShopPictureRepository pictures,
             Beacon beacon,

@@ -27,18 +27,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class SaleLookupController implements SaleLookupApi {
 
-    private final SaleViews views;
+    private final SaleViewAssembler views;
     private final SaleRepository sales;
     private final StoryRepository stories;
-    private final KnownSales known;
+    private final SaleFinder known;
     private final HolidayCache holidays;
     private final Clock clock;
 
     SaleLookupController(
-            SaleViews views,
+            SaleViewAssembler views,
             SaleRepository sales,
             StoryRepository stories,
-            KnownSales known,
+            SaleFinder known,
             HolidayCache holidays,
             Clock clock) {
         this.views = views;

@@ -79,7 +79,7 @@ record SalePatch(
     /// @param wine the ID of the product whose quantity, price and limits change, or null for the
     ///   first item
     List<SalePlan> applyTo(Offer offer, @Nullable UUID wine, Beacon beacon) {
-        var target = KnownSales.itemOf(offer, wine);
+        var target = SaleFinder.itemOf(offer, wine);
         var changed = applyTo(target.plan(), beacon);
         if (items == null) {
             return offer.items().stream()

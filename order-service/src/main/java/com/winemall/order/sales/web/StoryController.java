@@ -22,10 +22,10 @@ import org.springframework.web.bind.annotation.RestController;
 class StoryController {
 
     private final StoryRepository stories;
-    private final KnownSales known;
+    private final SaleFinder known;
     private final ShopPictureRepository pictures;
 
-    StoryController(StoryRepository stories, KnownSales known, ShopPictureRepository pictures) {
+    StoryController(StoryRepository stories, SaleFinder known, ShopPictureRepository pictures) {
         this.stories = stories;
         this.known = known;
         this.pictures = pictures;

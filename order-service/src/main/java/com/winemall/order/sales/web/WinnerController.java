@@ -18,10 +18,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class WinnerController {
 
-    private final KnownSales known;
+    private final SaleFinder known;
     private final BallotRepository ballots;
 
-    WinnerController(KnownSales known, BallotRepository ballots) {
+    WinnerController(SaleFinder known, BallotRepository ballots) {
         this.known = known;
         this.ballots = ballots;
     }

@@ -11,7 +11,7 @@ import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Saga;
 import com.winemall.order.Shop;
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
@@ -182,7 +182,7 @@ class SpreadsheetsIT {
 
     @Test
     void a_chargeback_counts_when_it_is_decided_and_without_what_was_refunded(
-            @Autowired OrderBatches batches) throws IOException {
+            @Autowired OrderChangeService batches) throws IOException {
         var order = shop.delivered();
         shop.refund(order, 9_000);
         shop.awaitRefunds(order, "REFUNDED");

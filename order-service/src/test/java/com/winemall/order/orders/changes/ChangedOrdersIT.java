@@ -9,7 +9,7 @@ import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.test.TestTokens;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -95,7 +95,7 @@ class ChangedOrdersIT {
     }
 
     @Test
-    void a_cursor_from_before_a_restore_is_refused(@Autowired DataLosses dataLosses) {
+    void a_cursor_from_before_a_restore_is_refused(@Autowired DataLossService dataLosses) {
         try {
             jdbc.sql("select record_rewind()").query().singleRow();
             awaitAsTimePasses().until(() -> dataLosses.open().isPresent());

@@ -1,7 +1,7 @@
 package com.winemall.product.imports.columns;
 
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
-import com.winemall.product.imports.text.WrittenNumbers;
+import com.winemall.product.imports.text.NumberParser;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -22,7 +22,7 @@ final class AlcoholColumn {
         var numbers =
                 WineList.values(file, FIELD).stream()
                         .distinct()
-                        .flatMap(it -> WrittenNumbers.alcohol(it).stream())
+                        .flatMap(it -> NumberParser.alcohol(it).stream())
                         .toList();
         var options =
                 Stream.of(Unit.values())
@@ -43,7 +43,7 @@ final class AlcoholColumn {
 
     void read(WrittenRow row) {
         var text = row.take(FIELD);
-        var number = WrittenNumbers.alcohol(text);
+        var number = NumberParser.alcohol(text);
         if (number.isPresent()) {
             var chosen = unit == null ? Unit.PERCENT : Unit.valueOf(row.ask(unit).orElseThrow());
             var percent = chosen.percent(number.get());

@@ -10,7 +10,7 @@ import com.winemall.product.imports.text.PricePer;
 import com.winemall.product.imports.text.Shelf;
 import com.winemall.product.imports.text.SizeUnit;
 import com.winemall.product.imports.text.WrittenName;
-import com.winemall.product.imports.text.WrittenNumbers;
+import com.winemall.product.imports.text.NumberParser;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ final class BottlingColumns {
 
     /// The fields that sort wines into groups, which may be those of a size.
     private static final List<String> SHELVES =
-            List.of("type", "category", "style", "tags", Headings.SIZE);
+            List.of("type", "category", "style", "tags", HeadingReader.SIZE);
 
     private static final List<String> NAMES = Translations.namesOf("name");
     private static final Predicate<String> IS_NUMBER =
@@ -75,14 +75,14 @@ final class BottlingColumns {
     private final Map<String, WrittenName> cellsRead = new HashMap<>();
     private final Map<String, Shelf> shelvesRead = new HashMap<>();
     private final Question unit;
-    private final CasePrices cases;
+    private final CasePriceResolver cases;
     private final Map<List<String>, Set<String>> pricesOfNamesakes = new HashMap<>();
 
     BottlingColumns(MappedFile file, ImportMode mode, int thisYear) {
         this.file = file;
         this.thisYear = thisYear;
         this.unit = unit();
-        this.cases = new CasePrices(file, mode);
+        this.cases = new CasePriceResolver(file, mode);
         for (var row : file.has(SIZE) ? List.<MappedFile.Row>of() : file.rows()) {
             pricesOfNamesakes
                     .computeIfAbsent(identity(row::get), _ -> new HashSet<>())
@@ -169,7 +169,7 @@ final class BottlingColumns {
 
     private void readVariant(WrittenRow row, String text, Stated stated) {
         if (text.isEmpty()
-                || PLAIN_VARIANTS.contains(WrittenNumbers.plain(text))
+                || PLAIN_VARIANTS.contains(NumberParser.plain(text))
                 || TypeWords.of(text).isType()) {
             return;
         }
@@ -188,7 +188,7 @@ final class BottlingColumns {
         if (text.isEmpty()) {
             return;
         }
-        var vintage = WrittenNumbers.vintage(text);
+        var vintage = NumberParser.vintage(text);
         if (vintage.isPresent()) {
             vintage.filter(it -> !it.isEmpty()).ifPresent(stated.vintages::add);
         } else if (IS_WORD_OR_YEARS.test(text)) {
@@ -198,7 +198,7 @@ final class BottlingColumns {
                                             .filter(it -> it.length() == 4)
                                             .distinct()
                                             .limit(5),
-                                    Stream.of(WrittenNumbers.NON_VINTAGE))
+                                    Stream.of(NumberParser.NON_VINTAGE))
                             .toList();
             row.ask(Question.aboutWord(VINTAGE, VINTAGE, text, meanings, null))
                     .ifPresent(stated.vintages::add);
@@ -248,7 +248,7 @@ final class BottlingColumns {
         if (text.isEmpty()) {
             return;
         }
-        var count = WrittenNumbers.count(text.replace(',', '.'), DecimalMark.POINT);
+        var count = NumberParser.count(text.replace(',', '.'), DecimalMark.POINT);
         if (count.isPresent()) {
             stated.packs.add(count.get().intValue());
         } else if (cell(text).isUnderstood()) {
@@ -331,7 +331,7 @@ final class BottlingColumns {
     }
 
     private void putVintage(WrittenRow row, String vintage) {
-        if (vintage.equals(WrittenNumbers.NON_VINTAGE)) {
+        if (vintage.equals(NumberParser.NON_VINTAGE)) {
             row.put(VINTAGE, "");
             row.put("nonVintage", true);
         } else {
@@ -357,7 +357,7 @@ final class BottlingColumns {
     }
 
     private static Optional<Integer> ask(WrittenRow row, String field, String word) {
-        var known = word.equals(row.text(SIZE)) ? SIZE_CELLS.get(WrittenNumbers.plain(word)) : null;
+        var known = word.equals(row.text(SIZE)) ? SIZE_CELLS.get(NumberParser.plain(word)) : null;
         return known != null
                 ? Optional.of(known)
                 : row.ask(
@@ -365,7 +365,7 @@ final class BottlingColumns {
                                         field,
                                         field,
                                         word,
-                                        field.equals(SIZE) ? OFFERED_SIZES : CasePrices.USUAL_PACKS,
+                                        field.equals(SIZE) ? OFFERED_SIZES : CasePriceResolver.USUAL_PACKS,
                                         null))
                         .map(Integer::valueOf);
     }

@@ -3,7 +3,7 @@ package com.winemall.product.imports.columns;
 import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.text.DecimalMark;
-import com.winemall.product.imports.text.WrittenNumbers;
+import com.winemall.product.imports.text.NumberParser;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;
 import java.util.List;
@@ -71,7 +71,7 @@ final class NumberColumn {
                                 file,
                                 field.name(),
                                 "must be a whole number such as 12",
-                                WrittenNumbers::count,
+                                NumberParser::count,
                                 UnaryOperator.identity()))
                 : Optional.empty();
     }

@@ -8,7 +8,7 @@ import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.text.DecimalMark;
 import com.winemall.product.imports.text.PricePer;
 import com.winemall.product.imports.text.WordLists;
-import com.winemall.product.imports.text.WrittenNumbers;
+import com.winemall.product.imports.text.NumberParser;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;
@@ -160,7 +160,7 @@ final class PriceColumn {
     void read(WrittenRow row) {
         var text = row.text(FIELD);
         var tax =
-                vat == null || text.isEmpty() || GROSS.matcher(WrittenNumbers.plain(text)).find()
+                vat == null || text.isEmpty() || GROSS.matcher(NumberParser.plain(text)).find()
                         ? Optional.of(Vat.INCLUDED)
                         : row.ask(vat).map(Vat::valueOf);
         var number = numbers.read(row).orElse(null);
@@ -179,7 +179,7 @@ final class PriceColumn {
                     "must be in the shop's currency, unless a priceFactor converts it");
         } else if (isOwnFormat
                 && options.priceFactor() == null
-                && !WrittenNumbers.isWhole(number)) {
+                && !NumberParser.isWhole(number)) {
             row.refuse(FIELD, "must be a whole number of minor units, such as 2299 for 22.99");
         } else if (unit == null) {
             put(row, number, usualUnit(), tax.get());
@@ -211,10 +211,10 @@ final class PriceColumn {
         var signs =
                 Stream.concat(
                         matched(row.text(FIELD)).stream().flatMap(PriceColumn::signs),
-                        Stream.of(WrittenNumbers.plain(row.text("currency"))));
+                        Stream.of(NumberParser.plain(row.text("currency"))));
         return hasForeignTitle
                 || signs.anyMatch(it -> !it.isEmpty() && !isOurs(it))
-                || (currency.digits() == 0 && !WrittenNumbers.isWhole(number));
+                || (currency.digits() == 0 && !NumberParser.isWhole(number));
     }
 
     /// In a currency without decimals, `39,000` is never 39.
@@ -265,7 +265,7 @@ final class PriceColumn {
     }
 
     private static Optional<Matcher> matched(String text) {
-        var plain = NOTE.matcher(WrittenNumbers.plain(text)).replaceFirst("");
+        var plain = NOTE.matcher(NumberParser.plain(text)).replaceFirst("");
         return Optional.of(PRICE.matcher(PricePer.withoutNote(plain))).filter(Matcher::matches);
     }
 

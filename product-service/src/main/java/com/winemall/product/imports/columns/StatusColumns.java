@@ -3,7 +3,7 @@ package com.winemall.product.imports.columns;
 import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.text.WordLists;
-import com.winemall.product.imports.text.WrittenNumbers;
+import com.winemall.product.imports.text.NumberParser;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +61,7 @@ final class StatusColumns {
     }
 
     private static @Nullable String meaning(String text, List<String> meanings) {
-        var word = WrittenNumbers.plain(text);
+        var word = NumberParser.plain(text);
         return meanings.stream()
                 .filter(it -> WORDS.getOrDefault(it, List.of()).contains(word))
                 .findFirst()

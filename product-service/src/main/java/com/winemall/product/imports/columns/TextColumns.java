@@ -4,7 +4,7 @@ import com.winemall.product.catalogue.Barcode;
 import com.winemall.product.catalogue.Translations;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.text.Places;
-import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.product.imports.text.WordParser;
 import com.winemall.settings.Gtin;
 import com.winemall.spreadsheets.MappedFile;
 import java.util.List;
@@ -22,7 +22,7 @@ final class TextColumns {
     private static final List<String> NAMES = Translations.namesOf("name");
 
     private final MappedFile file;
-    private final WrittenWords words = new WrittenWords();
+    private final WordParser words = new WordParser();
 
     TextColumns(MappedFile file) {
         this.file = file;
@@ -35,14 +35,14 @@ final class TextColumns {
         readBarcode(row);
         DESCRIPTIONS.stream()
                 .filter(file::has)
-                .forEach(field -> row.put(field, WrittenWords.withoutMarkup(row.cell(field))));
+                .forEach(field -> row.put(field, WordParser.withoutMarkup(row.cell(field))));
     }
 
     private void readNames(WrittenRow row) {
         if (!row.cell("name").contains(row.text("restOfName"))) {
             row.put("name", (row.cell("name") + " " + row.text("restOfName")).strip());
         }
-        if (WrittenWords.isInternalCode(row.cell("producer"))) {
+        if (WordParser.isInternalCode(row.cell("producer"))) {
             ignoreCode(row, "producer");
         }
         if (!row.cell("producer").isEmpty()) {
@@ -71,7 +71,7 @@ final class TextColumns {
                         .map(row::take)
                         .collect(Collectors.joining(";"));
         row.putIfAny("grapes", String.join("; ", words.grapes(grapes)));
-        var shares = WrittenWords.shares(grapes);
+        var shares = WordParser.shares(grapes);
         if (!shares.isEmpty()) {
             row.remark(
                     "grapes",
@@ -79,7 +79,7 @@ final class TextColumns {
                     String.join(", ", shares),
                     "are imported without their shares");
         }
-        row.putIfAny("pairings", String.join("; ", WrittenWords.list(row.take("pairings"))));
+        row.putIfAny("pairings", String.join("; ", WordParser.list(row.take("pairings"))));
     }
 
     private void readCountry(WrittenRow row) {
@@ -98,7 +98,7 @@ final class TextColumns {
         if (!country.isEmpty()) {
             ignoreCode(row, "country");
         }
-        WrittenWords.countryAmong(row.text("tags"))
+        WordParser.countryAmong(row.text("tags"))
                 .ifPresentOrElse(found -> row.put("country", found), () -> inferCountry(row));
     }
 
@@ -107,7 +107,7 @@ final class TextColumns {
                 .map(row::text)
                 .filter(it -> !it.isEmpty())
                 .flatMap(
-                        it -> WrittenWords.countryAmong(it).or(() -> Places.countryIn(it)).stream())
+                        it -> WordParser.countryAmong(it).or(() -> Places.countryIn(it)).stream())
                 .findFirst()
                 .ifPresent(it -> row.infer("country", it));
     }

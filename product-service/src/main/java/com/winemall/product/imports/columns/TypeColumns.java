@@ -1,7 +1,7 @@
 package com.winemall.product.imports.columns;
 
 import com.winemall.product.catalogue.WineType;
-import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.product.imports.text.WordParser;
 import com.winemall.spreadsheets.MappedFile;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,11 +23,11 @@ final class TypeColumns {
     private static final List<String> PLACES = List.of("appellation", "subregion", "region");
 
     private final List<String> sources;
-    private final Readings readings;
+    private final QuestionResolver readings;
     private final Map<List<String>, Question> questions = new HashMap<>();
     private final Map<String, TypeWords> wordsRead = new HashMap<>();
 
-    TypeColumns(MappedFile file, Readings readings) {
+    TypeColumns(MappedFile file, QuestionResolver readings) {
         this.sources = SOURCES.stream().filter(it -> !WineList.values(file, it).isEmpty()).toList();
         this.readings = readings;
     }
@@ -53,7 +53,7 @@ final class TypeColumns {
         var answers =
                 skipping.map(List::of).orElse(asked).stream().flatMap(it -> row.ask(it).stream());
         var types =
-                Stream.concat(answers, Stream.of(row.text(Headings.TYPE)))
+                Stream.concat(answers, Stream.of(row.text(HeadingReader.TYPE)))
                         .filter(it -> !it.isEmpty())
                         .map(WineType::valueOf)
                         .distinct()
@@ -111,7 +111,7 @@ final class TypeColumns {
 
     private void complete(WrittenRow row) {
         var variants = named(BottlingColumns.VARIANTS.stream().map(row::text));
-        var tags = WrittenWords.list(row.text("tags"));
+        var tags = WordParser.list(row.text("tags"));
         var types = variants.isEmpty() ? named(tags.stream()) : variants;
         if (types.size() == 1
                 && !described(row).namesOtherGoods()

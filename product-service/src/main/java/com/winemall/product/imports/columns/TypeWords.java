@@ -1,7 +1,7 @@
 package com.winemall.product.imports.columns;
 
 import com.winemall.product.catalogue.WineType;
-import com.winemall.product.imports.text.Phrases;
+import com.winemall.product.imports.text.PhraseMatcher;
 import com.winemall.product.imports.text.Places;
 import com.winemall.product.imports.text.WordLists;
 import java.util.List;
@@ -28,7 +28,7 @@ record TypeWords(Set<String> kinds) {
     private static final String WINE = "WINE";
     private static final String OTHER = "OTHER";
     private static final String UNCLEAR = "UNCLEAR";
-    private static final Phrases PHRASES = phrases();
+    private static final PhraseMatcher PHRASES = phrases();
 
     static TypeWords of(String text) {
         return new TypeWords(PHRASES.in(text));
@@ -45,7 +45,7 @@ record TypeWords(Set<String> kinds) {
         if (kinds.contains(OTHER)) {
             return types.isEmpty() && !kinds.contains(WINE) ? Question.SKIP : null;
         }
-        if (kinds.contains(Phrases.UNKNOWN) && (types.isEmpty() || !kinds.contains(WINE))) {
+        if (kinds.contains(PhraseMatcher.UNKNOWN) && (types.isEmpty() || !kinds.contains(WINE))) {
             return isMain ? null : Question.NONE;
         }
         if (kinds.contains(UNCLEAR) && COLOURS.containsAll(types)) {
@@ -63,7 +63,7 @@ record TypeWords(Set<String> kinds) {
     /// Whether the text names one type, and has no unknown word.
     boolean isType() {
         return !types().isEmpty()
-                && !kinds.contains(Phrases.UNKNOWN)
+                && !kinds.contains(PhraseMatcher.UNKNOWN)
                 && types().getFirst().name().equals(meaning(true));
     }
 
@@ -77,11 +77,11 @@ record TypeWords(Set<String> kinds) {
     }
 
     /// Places are known words, unless they would hide a word such as that in `Crémant d'Alsace`.
-    private static Phrases phrases() {
+    private static PhraseMatcher phrases() {
         var lists = WordLists.read("types");
-        var listed = new Phrases(lists);
-        var silent = Set.of(Phrases.UNKNOWN, "NEUTRAL", "AND");
+        var listed = new PhraseMatcher(lists);
+        var silent = Set.of(PhraseMatcher.UNKNOWN, "NEUTRAL", "AND");
         lists.put("PLACE", Places.names().filter(it -> silent.containsAll(listed.in(it))).toList());
-        return new Phrases(lists);
+        return new PhraseMatcher(lists);
     }
 }

@@ -6,8 +6,8 @@ import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.SheetRow;
-import com.winemall.product.imports.text.WrittenNumbers;
-import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.product.imports.text.NumberParser;
+import com.winemall.product.imports.text.WordParser;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.MappedFile;
@@ -63,7 +63,7 @@ public final class WineList {
     private final Set<Integer> overlongRows;
     private final ImportOptions options;
     private final ImportMode mode;
-    private final Readings readings;
+    private final QuestionResolver readings;
     private final TypeColumns types;
     private final TextColumns texts;
     private final SkuColumn skus;
@@ -79,7 +79,7 @@ public final class WineList {
             MappedFile file,
             ImportOptions options,
             ImportMode mode,
-            Readings readings,
+            QuestionResolver readings,
             ShopCurrency currency,
             @Nullable BigDecimal vatPercent,
             int thisYear) {
@@ -111,7 +111,7 @@ public final class WineList {
         var fields = field.equals(PRICE) ? priceFields(file) : List.of(field);
         return file.allRows().stream()
                 .flatMap(row -> fields.stream().map(row::get))
-                .filter(it -> !it.isEmpty() && !WrittenWords.isPlaceholder(it))
+                .filter(it -> !it.isEmpty() && !WordParser.isPlaceholder(it))
                 .toList();
     }
 
@@ -122,7 +122,7 @@ public final class WineList {
     /// Converts the rows one after the other, so that a large list is not held in memory twice.
     public void forEachRow(Consumer<SheetRow> action) {
         Map<String, MappedFile.Row> firstVariants = new HashMap<>();
-        var headings = new Headings(file.titles(), readings);
+        var headings = new HeadingReader(file.titles(), readings);
         boolean mayHaveHeadings =
                 mode == ImportMode.GUIDED
                         && file.has("name")
@@ -213,7 +213,7 @@ public final class WineList {
             row.put(stock, 0);
             row.remark(stock, Code.IGNORED, "is negative, so the wine starts without stock");
         } else if (!Set.of("", "1").contains(row.cell("packSize"))
-                && WrittenNumbers.countsBottles(row.text(stock))) {
+                && NumberParser.countsBottles(row.text(stock))) {
             row.refuse(stock, "must count cases, because the wine is sold in cases");
         }
     }
@@ -244,7 +244,7 @@ public final class WineList {
     }
 
     /// They are complete when [#forEachRow] has returned.
-    public Readings readings() {
+    public QuestionResolver readings() {
         return readings;
     }
 }

@@ -5,7 +5,7 @@ import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.SheetRow;
-import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.product.imports.text.WordParser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,14 +20,14 @@ final class WrittenRow {
 
     private final int number;
     private final UnaryOperator<String> written;
-    private final Readings readings;
+    private final QuestionResolver readings;
     private final ImportMode mode;
     private final Map<String, String> cells = new HashMap<>();
     private final Map<String, String> inferred = new LinkedHashMap<>();
     private final List<ImportRemark> remarks = new ArrayList<>();
 
     /// @param written a function that returns the text of a field
-    WrittenRow(int number, UnaryOperator<String> written, Readings readings, ImportMode mode) {
+    WrittenRow(int number, UnaryOperator<String> written, QuestionResolver readings, ImportMode mode) {
         this.number = number;
         this.written = written;
         this.readings = readings;
@@ -41,7 +41,7 @@ final class WrittenRow {
     /// Returns what the file has for the field; empty for a placeholder such as `N/A`.
     String text(String field) {
         var text = written.apply(field);
-        return text.isEmpty() || WrittenWords.isPlaceholder(text) ? "" : text;
+        return text.isEmpty() || WordParser.isPlaceholder(text) ? "" : text;
     }
 
     /// Returns the field's value as far as it is converted.

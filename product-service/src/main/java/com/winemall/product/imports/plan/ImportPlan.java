@@ -13,7 +13,7 @@ import com.winemall.product.imports.sheet.KnownWines;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.SheetRow;
 import com.winemall.product.imports.text.ProducerNames;
-import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.product.imports.text.WordParser;
 import com.winemall.starter.IdGenerator;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -276,7 +276,7 @@ public final class ImportPlan {
         if (mode != ImportMode.GUIDED
                 || shown == null
                 || usual == null
-                || WrittenWords.isSameCountry(shown, usual)) {
+                || WordParser.isSameCountry(shown, usual)) {
             return defaults;
         }
         Map<String, String> others = new HashMap<>(defaults);

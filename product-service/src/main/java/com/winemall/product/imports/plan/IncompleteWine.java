@@ -5,7 +5,7 @@ import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.text.ProducerNames;
-import com.winemall.product.imports.text.WrittenNumbers;
+import com.winemall.product.imports.text.NumberParser;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -96,7 +96,7 @@ public record IncompleteWine(
             if (value == null || !(remark.fault() || remark.code() == Code.NO_PRODUCER)) {
                 open.add(remark);
             } else if (remark.field().equals("vintage")
-                    && value.equals(WrittenNumbers.NON_VINTAGE)) {
+                    && value.equals(NumberParser.NON_VINTAGE)) {
                 cells.put("nonVintage", "true");
             } else {
                 cells.put(remark.field(), value);

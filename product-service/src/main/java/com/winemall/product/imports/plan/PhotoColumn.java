@@ -4,7 +4,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.PhotoAddresses;
 import com.winemall.product.imports.columns.WineListLayout;
 import com.winemall.product.imports.sheet.ProductSheet;
-import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.product.imports.text.WordParser;
 import com.winemall.spreadsheets.MappedFile;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,6 +62,6 @@ public final class PhotoColumn {
     }
 
     private static List<String> in(String cell) {
-        return WrittenWords.isPlaceholder(cell) ? List.of() : PhotoAddresses.in(cell);
+        return WordParser.isPlaceholder(cell) ? List.of() : PhotoAddresses.in(cell);
     }
 }

@@ -5,7 +5,7 @@ import com.winemall.product.catalogue.Bottling;
 import com.winemall.product.catalogue.Translations;
 import com.winemall.product.catalogue.Wine;
 import com.winemall.product.imports.text.WrittenName;
-import com.winemall.product.imports.text.WrittenNumbers;
+import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.vocabulary.SearchText;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -173,7 +173,7 @@ public final class KnownWines {
         // A name that ends in its year is the same as one that leaves the year to the vintage.
         boolean hasOwnYear = name.size().isEmpty() && agree(vintage, name.vintage());
         var year =
-                vintage.isEmpty() && !name.vintage().equals(WrittenNumbers.NON_VINTAGE)
+                vintage.isEmpty() && !name.vintage().equals(NumberParser.NON_VINTAGE)
                         ? name.vintage()
                         : vintage;
         var size = bottleMl(cells) + " " + packSize(cells);
@@ -207,7 +207,7 @@ public final class KnownWines {
 
     private static String vintage(Map<String, String> cells) {
         return Boolean.parseBoolean(cell(cells, "nonVintage"))
-                ? WrittenNumbers.NON_VINTAGE
+                ? NumberParser.NON_VINTAGE
                 : cell(cells, "vintage");
     }
 

@@ -3,7 +3,7 @@ package com.winemall.product.imports.sheet;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductField;
-import com.winemall.product.catalogue.ProductFields;
+import com.winemall.product.catalogue.ProductFieldBinder;
 import com.winemall.product.catalogue.ProductRowRepository;
 import com.winemall.spreadsheets.CsvWriter;
 import jakarta.validation.Validator;
@@ -66,14 +66,14 @@ public class ProductSheet {
     private static final int DIGITS_MAX = 15;
 
     private final ProductRowRepository products;
-    private final ProductFields reader;
+    private final ProductFieldBinder reader;
     private final JsonMapper json;
 
     public ProductSheet(ProductRowRepository products, Validator validator, JsonMapper json) {
         this.products = products;
 
         this.json = json.rebuild().enable(MapperFeature.ALLOW_COERCION_OF_SCALARS).build();
-        this.reader = new ProductFields(this.json, validator);
+        this.reader = new ProductFieldBinder(this.json, validator);
     }
 
     /// Writes all products.
@@ -120,7 +120,7 @@ public class ProductSheet {
     /// Returns the text of each field that is not empty.
     public static Map<String, String> cells(NewProduct product) {
         Map<String, String> cells = new HashMap<>();
-        ProductFields.of(product)
+        ProductFieldBinder.of(product)
                 .removeNulls()
                 .forEachEntry((field, value) -> cells.put(field, cell(value)));
         cells.put(SCORES, Scores.cell(product.wine().scores()));

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class Places {
 
     private static final Map<String, List<String>> BY_COUNTRY = byCountry();
-    private static final Phrases PHRASES = new Phrases(BY_COUNTRY);
+    private static final PhraseMatcher PHRASES = new PhraseMatcher(BY_COUNTRY);
 
     private Places() {}
 
@@ -21,12 +21,12 @@ public final class Places {
     /// Returns the English name of the country, if all places in the text lie in the same one.
     public static Optional<String> countryIn(String text) {
         var countries =
-                PHRASES.in(text).stream().filter(it -> !it.equals(Phrases.UNKNOWN)).toList();
+                PHRASES.in(text).stream().filter(it -> !it.equals(PhraseMatcher.UNKNOWN)).toList();
         return countries.size() == 1 ? Optional.of(countries.getFirst()) : Optional.empty();
     }
 
     public static boolean isPlace(String text) {
-        return !PHRASES.in(text).contains(Phrases.UNKNOWN) && countryIn(text).isPresent();
+        return !PHRASES.in(text).contains(PhraseMatcher.UNKNOWN) && countryIn(text).isPresent();
     }
 
     private static Map<String, List<String>> byCountry() {

@@ -24,11 +24,11 @@ public enum PricePer {
     }
 
     public static Optional<PricePer> notedIn(String price) {
-        var plain = WrittenNumbers.plain(price);
+        var plain = NumberParser.plain(price);
         return Stream.of(values()).filter(it -> it.note.matcher(plain).find()).findFirst();
     }
 
-    /// @param plain a price after [WrittenNumbers#plain]
+    /// @param plain a price after [NumberParser#plain]
     public static String withoutNote(String plain) {
         return notedIn(plain).map(it -> it.note.matcher(plain).replaceFirst("")).orElse(plain);
     }

@@ -66,7 +66,7 @@ public final class ProducerNames {
         var parts = WITH_ADDITION.matcher(producer);
         if (parts.matches() && !SearchText.joined(name).contains(SearchText.joined(producer))) {
             boolean isPlace = Places.isPlace(parts.group(2));
-            if (isPlace && WrittenWords.wholeCountry(parts.group(2)).isEmpty()) {
+            if (isPlace && WordParser.wholeCountry(parts.group(2)).isEmpty()) {
                 cells.putIfAbsent("region", parts.group(2));
             }
             if (isPlace

@@ -69,7 +69,7 @@ public enum SizeUnit {
     /// @param digits a number below 100,000 with at most one mark
     public int millilitres(String digits) {
         var number =
-                WrittenNumbers.decimal(
+                NumberParser.decimal(
                         this == ML ? THOUSANDS.matcher(digits).replaceFirst("") : digits);
         int millilitres =
                 number.movePointRight(zeros).setScale(0, RoundingMode.HALF_DOWN).intValue();

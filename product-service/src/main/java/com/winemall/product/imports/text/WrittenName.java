@@ -126,7 +126,7 @@ public record WrittenName(
         var years =
                 VINTAGE.matcher(rest)
                         .results()
-                        .map(it -> group(it, "year").orElse(WrittenNumbers.NON_VINTAGE))
+                        .map(it -> group(it, "year").orElse(NumberParser.NON_VINTAGE))
                         .distinct()
                         .toList();
         var first = years.size() == 1 ? cut(VINTAGE, rest).getFirst() : null;

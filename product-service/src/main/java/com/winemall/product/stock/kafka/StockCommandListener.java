@@ -5,7 +5,7 @@ import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.database.dataloss.DataLossService;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
@@ -17,9 +17,9 @@ import org.springframework.stereotype.Component;
 class StockCommandListener implements PollListener<ProductCommand> {
 
     private final StockCommandHandler handler;
-    private final DataLosses dataLosses;
+    private final DataLossService dataLosses;
 
-    StockCommandListener(StockCommandHandler handler, DataLosses dataLosses) {
+    StockCommandListener(StockCommandHandler handler, DataLossService dataLosses) {
         this.handler = handler;
         this.dataLosses = dataLosses;
     }

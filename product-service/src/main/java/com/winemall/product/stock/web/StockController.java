@@ -16,7 +16,7 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
-import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.IdempotencyService;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -52,7 +52,7 @@ class StockController {
     private final ReceiveStockHandler receiving;
     private final CorrectStockHandler correcting;
     private final OpenOrderRepository openOrders;
-    private final Idempotency idempotency;
+    private final IdempotencyService idempotency;
     private final StockQueryRepository queries;
     private final Clock clock;
 
@@ -62,7 +62,7 @@ class StockController {
             ReceiveStockHandler receiving,
             CorrectStockHandler correcting,
             OpenOrderRepository openOrders,
-            Idempotency idempotency,
+            IdempotencyService idempotency,
             StockQueryRepository queries,
             Clock clock) {
         this.transaction = transaction;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.product.imports.columns.ColumnReading;
 import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.columns.ColumnReading.ReadingQuestion;
-import com.winemall.product.imports.columns.Readings;
+import com.winemall.product.imports.columns.QuestionResolver;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -224,7 +224,7 @@ class ColumnReadingsTest {
 
     private ImportPreview preview(
             String file, Map<String, String> given, Map<String, String> remembered) {
-        return shop.preview(file, new Readings(given, remembered));
+        return shop.preview(file, new QuestionResolver(given, remembered));
     }
 
     private static ReadingQuestion question(ImportPreview preview, String field) {

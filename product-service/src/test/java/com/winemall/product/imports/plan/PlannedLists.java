@@ -3,10 +3,10 @@ package com.winemall.product.imports.plan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.winemall.product.imports.columns.Readings;
+import com.winemall.product.imports.columns.QuestionResolver;
 import com.winemall.product.imports.columns.WineList;
 import com.winemall.product.imports.columns.WineListLayout;
-import com.winemall.product.imports.columns.WineLists;
+import com.winemall.product.imports.columns.WineListReader;
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.KnownWines;
@@ -52,10 +52,10 @@ public final class PlannedLists {
     }
 
     List<PlannedRow> plan(byte[] file, ImportOptions options, ImportMode mode) {
-        return plan(list(file, options, mode, new Readings(Map.of(), Map.of()), null));
+        return plan(list(file, options, mode, new QuestionResolver(Map.of(), Map.of()), null));
     }
 
-    ImportPreview preview(String file, Readings readings) {
+    ImportPreview preview(String file, QuestionResolver readings) {
         var list =
                 list(
                         file.getBytes(UTF_8),
@@ -83,7 +83,7 @@ public final class PlannedLists {
                             file.getBytes(UTF_8),
                             options,
                             ImportMode.GUIDED,
-                            new Readings(given, Map.of()),
+                            new QuestionResolver(given, Map.of()),
                             columns);
             var planned = plan(list);
             var before = Map.copyOf(given);
@@ -106,9 +106,9 @@ public final class PlannedLists {
             byte[] file,
             ImportOptions options,
             ImportMode mode,
-            Readings readings,
+            QuestionResolver readings,
             String columns) {
-        var sheet = WineLists.sheet(file);
+        var sheet = WineListReader.sheet(file);
         var mapped =
                 ColumnMapping.read(WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns));
         return new WineList(

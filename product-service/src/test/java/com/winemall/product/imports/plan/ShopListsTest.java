@@ -3,7 +3,7 @@ package com.winemall.product.imports.plan;
 import static com.winemall.product.imports.plan.PlannedLists.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.product.imports.columns.Readings;
+import com.winemall.product.imports.columns.QuestionResolver;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class ShopListsTest {
                                                 + "Les Pies,",
                                         titles + row + "Les Merles 75cl")
                                 .map(file ->
-                                        shop.preview(file, new Readings(Map.of(), Map.of()))
+                                        shop.preview(file, new QuestionResolver(Map.of(), Map.of()))
                                                 .withoutSize()))
                 .containsExactly(2, 1, 1, 0);
     }

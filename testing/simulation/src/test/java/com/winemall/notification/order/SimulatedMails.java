@@ -6,7 +6,7 @@ import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.notification.content.MailContent;
 import java.util.Optional;
 
-/// It is in this package to reach the real [OrderMails] and [OutcomeMails].
+/// It is in this package to reach the real [OrderMailFactory] and [OutcomeMailFactory].
 public final class SimulatedMails {
 
     private SimulatedMails() {}
@@ -14,8 +14,8 @@ public final class SimulatedMails {
     /// Returns the mail that the customer gets for an event or an outcome of an order.
     public static Optional<MailContent> of(Message message) {
         return message instanceof OrderEvent event
-                ? Optional.ofNullable(OrderMails.mailOf(event)).map(OrderMails.ToCustomer::content)
-                : Optional.ofNullable(OutcomeMails.contentOf((OrderOutcome) message, null));
+                ? Optional.ofNullable(OrderMailFactory.mailOf(event)).map(OrderMailFactory.ToCustomer::content)
+                : Optional.ofNullable(OutcomeMailFactory.contentOf((OrderOutcome) message, null));
     }
 
     /// Returns the cause of that mail. A cause has at most one mail of each kind.

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-/// It is in this package to reach the real [OrderWebhooks].
+/// It is in this package to reach the real [OrderWebhookPublisher].
 public final class SimulatedWebhooks {
 
     private SimulatedWebhooks() {}
@@ -16,8 +16,8 @@ public final class SimulatedWebhooks {
     public static Optional<UUID> idOf(Message message) {
         return Optional.ofNullable(
                         message instanceof OrderEvent event
-                                ? OrderWebhooks.of(event, Instant.EPOCH)
-                                : OrderWebhooks.of((OrderOutcome) message, Instant.EPOCH))
+                                ? OrderWebhookPublisher.of(event, Instant.EPOCH)
+                                : OrderWebhookPublisher.of((OrderOutcome) message, Instant.EPOCH))
                 .map(WebhookEvent::id);
     }
 }

@@ -2,7 +2,7 @@ package com.winemall.local.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.local.client.Customers.Login;
+import com.winemall.local.client.CustomerFactory.Login;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,7 +1,7 @@
 package com.winemall.local.bench;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
@@ -140,7 +140,7 @@ public final class Bench {
                 load.perSecond() == 0 ? "" : ", " + load.perSecond() + " orders per second",
                 warmup);
         out.flush();
-        return Customers.make(CUSTOMERS, admin);
+        return CustomerFactory.make(CUSTOMERS, admin);
     }
 
     private List<String> wines(int count) {

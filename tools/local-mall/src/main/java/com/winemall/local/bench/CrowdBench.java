@@ -3,8 +3,8 @@ package com.winemall.local.bench;
 import static com.winemall.local.bench.Tab.between;
 import static com.winemall.local.bench.Tab.now;
 
-import com.winemall.local.client.Customers;
-import com.winemall.local.client.Customers.Login;
+import com.winemall.local.client.CustomerFactory;
+import com.winemall.local.client.CustomerFactory.Login;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.JvmUsage;
@@ -73,7 +73,7 @@ public final class CrowdBench {
     ///
     /// @param hasWaitlist whether a release has a waitlist; a campaign always has one
     public Plan plan(Sale.Kind kind, int wineCount, boolean hasWaitlist, Visitors visitors) {
-        var customers = Customers.withLogins(visitors.pages(), visitors.refreshing(), admin);
+        var customers = CustomerFactory.withLogins(visitors.pages(), visitors.refreshing(), admin);
         int units = Math.ceilDiv(visitors.pages(), PAGES_PER_UNIT);
         var start = Instant.now().plus(visitors.lead()).truncatedTo(ChronoUnit.SECONDS);
         var name = "Crowd " + start;

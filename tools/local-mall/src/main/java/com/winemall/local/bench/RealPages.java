@@ -2,7 +2,7 @@ package com.winemall.local.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.local.client.Customers.Login;
+import com.winemall.local.client.CustomerFactory.Login;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

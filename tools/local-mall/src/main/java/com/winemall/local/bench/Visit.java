@@ -3,7 +3,7 @@ package com.winemall.local.bench;
 import static com.winemall.local.bench.Tab.between;
 import static com.winemall.local.bench.Tab.now;
 
-import com.winemall.local.client.Customers.Login;
+import com.winemall.local.client.CustomerFactory.Login;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,7 +2,7 @@ package com.winemall.local.command;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.LedgerClient;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
@@ -103,7 +103,7 @@ public final class DemoCommand implements Callable<Integer> {
                     run(
                             context.mall(),
                             token,
-                            count -> Customers.make(count, token),
+                            count -> CustomerFactory.make(count, token),
                             settings.paymentWindow());
         }
         int code = verdict(allHold);
@@ -176,7 +176,7 @@ public final class DemoCommand implements Callable<Integer> {
                                 context.mall(),
                                 new MailboxClient(Addresses.MAILBOX),
                                 admin,
-                                Customers.make(1, admin).getFirst(),
+                                CustomerFactory.make(1, admin).getFirst(),
                                 context.settings(),
                                 out())
                         .run());
@@ -315,7 +315,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private void restart(Context context, Part part) {
         part.start();
-        new Starting(context.home(), out()).start(context.sameProcess(part));
+        new PartStarter(context.home(), out()).start(context.sameProcess(part));
     }
 
     /// Prints whether all checks hold.

@@ -59,7 +59,7 @@ final class DemoSettings implements AutoCloseable {
     @Override
     public void close() {
         if (restore()) {
-            new Starting(own.home(), out).start(own.parts().instances(service));
+            new PartStarter(own.home(), out).start(own.parts().instances(service));
         }
     }
 
@@ -70,7 +70,7 @@ final class DemoSettings implements AutoCloseable {
             out.printf("restarting %s with %s%n", service, change);
             out.flush();
             changed.settings().remember(changed.home());
-            new Starting(changed.home(), out).restart(changed.parts().instances(service));
+            new PartStarter(changed.home(), out).restart(changed.parts().instances(service));
         }
         return this;
     }

@@ -2,7 +2,7 @@ package com.winemall.local.command;
 
 import static java.util.stream.Collectors.joining;
 
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;
 import com.winemall.local.parts.ProcessCost;
@@ -95,7 +95,7 @@ public final class Mall {
         }
         out().println("Stopping the mall");
         long began = System.nanoTime();
-        Stopping.stopAll(parts);
+        PartStopper.stopAll(parts);
         out().printf("The mall stopped in %.1f s.%n", (System.nanoTime() - began) / 1e9);
     }
 
@@ -168,7 +168,7 @@ public final class Mall {
         var context = Context.current();
         var part = context.part(name);
         part.start();
-        new Starting(context.home(), out()).start(context.sameProcess(part));
+        new PartStarter(context.home(), out()).start(context.sameProcess(part));
         out().println(name + " is ready");
     }
 
@@ -187,7 +187,7 @@ public final class Mall {
                     "A service must have 1 to " + Parts.INSTANCES_MAX + " instances, not " + count);
         }
         context.refuseUnlessOpen();
-        new Scaling(context.home(), context.parts(), out()).scale(service, count);
+        new ServiceScaler(context.home(), context.parts(), out()).scale(service, count);
         context.settings().withInstances(service, count).remember(context.home());
         out().printf("%s: %d%n", service, count);
     }
@@ -203,7 +203,7 @@ public final class Mall {
         if (context.parts().instances(service).stream().noneMatch(Part::isRunning)) {
             throw new CommandFailedException(service + " is not running; start it with ./mall start " + service);
         }
-        new Scaling(context.home(), context.parts(), out()).roll(service);
+        new ServiceScaler(context.home(), context.parts(), out()).roll(service);
         out().println(service + " was replaced");
     }
 
@@ -216,7 +216,7 @@ public final class Mall {
             throw new CommandFailedException("N must be between 1 and " + CUSTOMERS_MAX);
         }
         var context = Context.current();
-        var customers = Customers.make(count, context.adminToken());
+        var customers = CustomerFactory.make(count, context.adminToken());
         var file = context.home().customers();
         JsonMapper.shared().writeValue(file, customers);
         out().printf("%d customers written to %s%n", customers.size(), file);

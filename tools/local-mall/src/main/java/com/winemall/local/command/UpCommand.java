@@ -100,9 +100,9 @@ public final class UpCommand implements Runnable {
     /// process.
     private void start(Context context, PrintWriter out) {
         var parts = context.parts();
-        var starting = new Starting(context.home(), out);
+        var starting = new PartStarter(context.home(), out);
         var idle = parts.all().stream().filter(part -> !part.isRunning()).toList();
-        Starting.refuseTakenPorts(idle);
+        PartStarter.refuseTakenPorts(idle);
         if (foreground) {
             stopOnExit(starting, parts);
         }
@@ -122,17 +122,17 @@ public final class UpCommand implements Runnable {
         }
     }
 
-    private static void stopOnExit(Starting starting, Parts parts) {
+    private static void stopOnExit(PartStarter starting, Parts parts) {
         Runnable stop =
                 () -> {
                     starting.cancel();
-                    Stopping.stopAll(parts);
+                    PartStopper.stopAll(parts);
                 };
         Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
     }
 
     private static void tidyUp(
-            Starting starting, Parts parts, List<Part> started, PrintWriter out) {
+            PartStarter starting, Parts parts, List<Part> started, PrintWriter out) {
         starting.cancel();
         if (parts.services().stream().anyMatch(Part::isRunning)) {
             out.println(
@@ -142,7 +142,7 @@ public final class UpCommand implements Runnable {
                     """);
         } else {
             out.println("Startup failed; stopping the processes that were started");
-            Stopping.stop(started);
+            PartStopper.stop(started);
         }
         out.flush();
     }
@@ -188,9 +188,9 @@ public final class UpCommand implements Runnable {
         if (old.stream().anyMatch(Part::isRunning)) {
             out.println("Settings have changed; stopping the running mall");
             if (everything) {
-                Stopping.stopAll(parts);
+                PartStopper.stopAll(parts);
             } else {
-                Stopping.stopServices(parts);
+                PartStopper.stopServices(parts);
             }
         }
     }

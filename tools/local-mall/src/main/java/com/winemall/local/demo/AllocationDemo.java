@@ -1,7 +1,7 @@
 package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
@@ -59,7 +59,7 @@ public final class AllocationDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("%d customers, %d bottles.", CUSTOMERS, BOTTLES);
-        customers.addAll(Customers.make(CUSTOMERS - LEAVING, admin));
+        customers.addAll(CustomerFactory.make(CUSTOMERS - LEAVING, admin));
         customers.addAll(190, signUp());
         var wine = new OfferClient(mall, admin).wine("Allocation Cuvée", BOTTLES);
 

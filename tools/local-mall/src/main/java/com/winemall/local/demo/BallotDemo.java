@@ -2,7 +2,7 @@ package com.winemall.local.demo;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.demo.VerifyBallotScript.Place;
@@ -78,7 +78,7 @@ public final class BallotDemo extends Demo {
     ///
     /// @return whether all checks hold
     public boolean run() throws InterruptedException, IOException, SQLException {
-        var customers = Customers.make(CUSTOMERS, admin);
+        var customers = CustomerFactory.make(CUSTOMERS, admin);
         JsonNode listed;
         setBeaconDown(true);
         try {

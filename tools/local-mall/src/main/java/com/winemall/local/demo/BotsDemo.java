@@ -1,7 +1,7 @@
 package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.Parts;
@@ -71,10 +71,10 @@ public final class BotsDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException, IOException {
         step("%d people have accounts. Then a script opens %d more.", EACH, EACH);
-        people = Customers.make(EACH, admin);
+        people = CustomerFactory.make(EACH, admin);
         var announced = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
         waitUntil(announced);
-        bots = Customers.make(EACH, admin);
+        bots = CustomerFactory.make(EACH, admin);
 
         step(
                 "Without safeguards. The script clicks in the last second, the people a moment after the start.");

@@ -1,7 +1,7 @@
 package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.MallClient.Answer;
 import com.winemall.local.client.OfferClient;
@@ -95,7 +95,7 @@ public final class CounterDemo extends Demo {
         var store = get("/api/stores").get(0).get("id").asString();
         var choices = new CountDownLatch(CRASH_AFTER_CHOICES);
         List<Runnable> people = new ArrayList<>();
-        for (var customer : Customers.make(CUSTOMERS, admin)) {
+        for (var customer : CustomerFactory.make(CUSTOMERS, admin)) {
             people.add(
                     people.size() % 3 == 0
                             ? () -> payByCard(customer, order(customer, store))

@@ -3,7 +3,7 @@ package com.winemall.local.demo;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.demo.Rush.ClickResult;
@@ -33,7 +33,7 @@ public final class CouponDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("%,d customers and a campaign of %d coupons.", CUSTOMERS, COUPONS);
-        var customers = Customers.make(CUSTOMERS, admin);
+        var customers = CustomerFactory.make(CUSTOMERS, admin);
         var campaign = new OfferClient(mall, admin).campaign("Rush", COUPONS);
 
         var rush = claimAtOnce(customers, campaign);

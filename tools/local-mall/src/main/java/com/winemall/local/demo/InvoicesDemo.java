@@ -3,7 +3,7 @@ package com.winemall.local.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import java.io.PrintWriter;
@@ -104,7 +104,7 @@ public final class InvoicesDemo extends Demo {
         step("%d customers order %d bottles each, and choose a transfer.", CUSTOMERS, BOTTLES_EACH);
         var store = get("/api/stores").get(0).get("id").asString();
         start(
-                        Customers.make(CUSTOMERS, admin).stream()
+                        CustomerFactory.make(CUSTOMERS, admin).stream()
                                 .<Runnable>map(it -> () -> order(it, store))
                                 .toList())
                 .join();

@@ -2,7 +2,7 @@ package com.winemall.local.demo;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import java.io.PrintWriter;
@@ -40,7 +40,7 @@ public final class ReplenishmentDemo extends Demo {
         var behaviour = supplier.get("/behaviour", null).expect(200).body();
         var production = supplier.get("/production", null).expect(200).body();
         try {
-            return runWith(Customers.make(CUSTOMERS + BACKORDERS, admin));
+            return runWith(CustomerFactory.make(CUSTOMERS + BACKORDERS, admin));
         } finally {
             tell("/behaviour", behaviour);
             tell("/production", production);

@@ -1,7 +1,7 @@
 package com.winemall.local.demo;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.demo.Rush.ClickResult;
@@ -43,7 +43,7 @@ public final class SaleEventDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step("%,d customers, %d bottles.", CUSTOMERS, UNITS);
-        var customers = Customers.make(CUSTOMERS, admin);
+        var customers = CustomerFactory.make(CUSTOMERS, admin);
         var offers = new OfferClient(mall, admin);
         var wine = offers.wine("Rush Cuvée", UNITS);
         var event =

@@ -2,7 +2,7 @@ package com.winemall.local.demo;
 
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.parts.JvmUsage;
@@ -116,7 +116,7 @@ public final class SoakDemo extends Demo {
         var shelf = offers.wine("Everyday", CUSTOMERS);
         var release = offers.event("Soak", offers.wine("Soak", BOTTLES), BOTTLES);
         var campaign = offers.campaign("Soak", CUSTOMERS);
-        var customers = Customers.make(CUSTOMERS, admin);
+        var customers = CustomerFactory.make(CUSTOMERS, admin);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < CUSTOMERS; i++) {
                 var visit = new Visit(customers.get(i), i, shelf, release, campaign);

@@ -3,7 +3,7 @@ package com.winemall.local.faults;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.local.client.Customer;
-import com.winemall.local.client.Customers;
+import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.OfferClient;
 import com.winemall.local.client.OrderRequest;
@@ -59,14 +59,14 @@ final class Experiment {
 
     private final MallClient mall;
     private final AdminTokenCache admin;
-    private final Faults faults;
+    private final FaultInjector faults;
     private final Clock clock;
     private final BrokenRules rules = new BrokenRules();
     private final Map<PurchaseResult, Integer> purchases = new ConcurrentHashMap<>();
     private volatile Instant openUntil = Instant.MIN;
     private @Nullable Visit visit;
 
-    Experiment(MallClient mall, AdminTokenCache admin, Faults faults, Clock clock) {
+    Experiment(MallClient mall, AdminTokenCache admin, FaultInjector faults, Clock clock) {
         this.admin = admin;
         this.mall = mall;
         this.faults = faults;
@@ -181,7 +181,7 @@ final class Experiment {
         if (last != null && clock.instant().isBefore(last.until())) {
             return last;
         }
-        var customers = Customers.make(CUSTOMERS, admin.get());
+        var customers = CustomerFactory.make(CUSTOMERS, admin.get());
         var wine =
                 last == null
                         ? new OfferClient(mall, admin.get()).wine("Unlucky Cuvée", UNITS, REORDERED)

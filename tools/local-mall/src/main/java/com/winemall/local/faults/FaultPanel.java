@@ -62,7 +62,7 @@ final class FaultPanel {
     private final AdminTokenCache admin;
     private final Path page;
     private final int gatewayPort;
-    private final Faults faults;
+    private final FaultInjector faults;
     private final Experiment experiment;
     private final Set<String> hosts;
     private final String key = randomKey();
@@ -72,7 +72,7 @@ final class FaultPanel {
         var settings = Settings.remembered(home).orElse(Settings.DEFAULT);
         this.gatewayPort = settings.port();
         this.mall = new MallClient(Addresses.gateway(settings));
-        this.faults = new Faults(home);
+        this.faults = new FaultInjector(home);
         this.page = home.build().resolve("pages/target/faults");
         this.admin = new AdminTokenCache(mall, Clock.systemUTC());
         this.experiment = new Experiment(mall, admin, faults, Clock.systemUTC());

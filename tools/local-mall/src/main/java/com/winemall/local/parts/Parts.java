@@ -47,7 +47,7 @@ public final class Parts {
     private final MallHome home;
     private final Settings settings;
     private final Roster roster;
-    private final Programs programs;
+    private final JvmLauncher programs;
     private final List<Part> foundation;
     private final Map<String, Part> services = new LinkedHashMap<>();
     private final Part faultPanel;
@@ -62,7 +62,7 @@ public final class Parts {
         this.home = home;
         this.settings = settings;
         this.roster = new Roster(home);
-        this.programs = new Programs(home, settings, usesStartCaches, roster, this::isRunning);
+        this.programs = new JvmLauncher(home, settings, usesStartCaches, roster, this::isRunning);
         this.faultPanel = faultPanelPart();
         var gateway = Roster.address(settings.port());
         this.foundation =
@@ -294,8 +294,8 @@ public final class Parts {
     private boolean isRunning(String module) {
         var names =
                 switch (module) {
-                    case Programs.SIMULATORS -> List.of(SIMULATORS, PAYMENTS);
-                    case Programs.ALL_IN_ONE -> scalable();
+                    case JvmLauncher.SIMULATORS -> List.of(SIMULATORS, PAYMENTS);
+                    case JvmLauncher.ALL_IN_ONE -> scalable();
                     default -> List.of(module);
                 };
         return all().stream()

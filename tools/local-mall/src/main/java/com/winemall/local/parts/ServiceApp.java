@@ -85,7 +85,7 @@ record ServiceApp(String classPath, String mainClass) {
             throws IOException {
         var process =
                 new ProcessBuilder(
-                                Programs.java(),
+                                JvmLauncher.java(),
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:+UseSerialGC",
                                 "-Djarmode=tools",

@@ -69,7 +69,7 @@ final class StartCache {
         // The cache gets its final name when it is complete.
         var script = "nice -n 19 \"$@\" && mv \"$0.new\" \"$0\"";
         List<String> command =
-                new ArrayList<>(List.of("sh", "-c", script, cache.toString(), Programs.java()));
+                new ArrayList<>(List.of("sh", "-c", script, cache.toString(), JvmLauncher.java()));
         command.addAll(options);
         try {
             command.addAll(

@@ -18,11 +18,11 @@ class OutOfMemoryIT {
     @ParameterizedTest
     @ValueSource(strings = {"all-in-one", "gateway", "simulators"})
     void a_program_exits_without_direct_memory(String program) throws Exception {
-        var options = Programs.optionsOfImage(Path.of("../.."), program);
+        var options = JvmLauncher.optionsOfImage(Path.of("../.."), program);
         var classes =
                 Path.of(Program.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         List<String> command = new ArrayList<>(options);
-        command.addFirst(Programs.java());
+        command.addFirst(JvmLauncher.java());
         command.addAll(
                 List.of(
                         "-XX:MaxDirectMemorySize=1m",

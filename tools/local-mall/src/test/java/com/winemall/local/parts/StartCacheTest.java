@@ -55,7 +55,7 @@ class StartCacheTest {
     }
 
     private static String loadedClasses(List<String> options, StartCache cache) throws IOException {
-        List<String> command = new ArrayList<>(List.of(Programs.java(), "-Xlog:class+load"));
+        List<String> command = new ArrayList<>(List.of(JvmLauncher.java(), "-Xlog:class+load"));
         command.addAll(options);
         command.addAll(cache.use());
         command.addAll(List.of(HistogramLogProcessor.class.getName(), "-h"));

@@ -1,6 +1,6 @@
 package com.winemall.simulators.beacon;
 
-import com.winemall.simulators.web.Behaviour;
+import com.winemall.simulators.web.FaultInjector;
 import com.winemall.simulators.web.Problems;
 import java.time.Clock;
 import java.util.List;
@@ -14,10 +14,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class RelayController {
 
-    private final Behaviour behaviour;
+    private final FaultInjector behaviour;
     private final Clock clock;
 
-    RelayController(Behaviour behaviour, Clock clock) {
+    RelayController(FaultInjector behaviour, Clock clock) {
         this.behaviour = behaviour;
         this.clock = clock;
     }

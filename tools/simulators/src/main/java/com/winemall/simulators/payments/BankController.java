@@ -11,9 +11,9 @@ import org.springframework.web.bind.annotation.RestController;
 class BankController {
 
     private final PaymentIntentRepository payments;
-    private final PaymentWebhooks webhooks;
+    private final PaymentWebhookSender webhooks;
 
-    BankController(PaymentIntentRepository payments, PaymentWebhooks webhooks) {
+    BankController(PaymentIntentRepository payments, PaymentWebhookSender webhooks) {
         this.payments = payments;
         this.webhooks = webhooks;
     }

@@ -1,7 +1,7 @@
 package com.winemall.simulators.payments;
 
 import com.winemall.simulators.payments.CheckoutSession.State;
-import com.winemall.simulators.web.Behaviour;
+import com.winemall.simulators.web.FaultInjector;
 import com.winemall.simulators.web.Problems;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
@@ -27,14 +27,14 @@ class CheckoutController {
 
     private final CheckoutSessionRepository sessions;
     private final CheckoutSettings settings;
-    private final PaymentWebhooks webhooks;
-    private final Behaviour behaviour;
+    private final PaymentWebhookSender webhooks;
+    private final FaultInjector behaviour;
 
     CheckoutController(
             CheckoutSessionRepository sessions,
             CheckoutSettings settings,
-            PaymentWebhooks webhooks,
-            Behaviour behaviour) {
+            PaymentWebhookSender webhooks,
+            FaultInjector behaviour) {
         this.sessions = sessions;
         this.settings = settings;
         this.webhooks = webhooks;

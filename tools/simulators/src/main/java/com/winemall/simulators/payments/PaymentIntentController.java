@@ -1,8 +1,8 @@
 package com.winemall.simulators.payments;
 
-import com.winemall.simulators.web.Behaviour;
+import com.winemall.simulators.web.FaultInjector;
 import com.winemall.simulators.web.ConnectionValve;
-import com.winemall.simulators.web.Delays;
+import com.winemall.simulators.web.Sleeper;
 import com.winemall.simulators.web.IdempotencyKeys;
 import com.winemall.simulators.web.InvalidParameterException;
 import com.winemall.simulators.web.Problems;
@@ -29,10 +29,10 @@ class PaymentIntentController {
     private static final int PAGE_MAX = 1000;
 
     private final PaymentIntentRepository payments;
-    private final Behaviour behaviour;
-    private final Delays delays;
+    private final FaultInjector behaviour;
+    private final Sleeper delays;
 
-    PaymentIntentController(PaymentIntentRepository payments, Behaviour behaviour, Delays delays) {
+    PaymentIntentController(PaymentIntentRepository payments, FaultInjector behaviour, Sleeper delays) {
         this.payments = payments;
         this.behaviour = behaviour;
         this.delays = delays;

@@ -1,6 +1,6 @@
 package com.winemall.simulators.payments;
 
-import com.winemall.simulators.web.Behaviour;
+import com.winemall.simulators.web.FaultInjector;
 import com.winemall.simulators.web.IdempotencyKeys;
 import com.winemall.simulators.web.Problems;
 import java.time.Clock;
@@ -25,14 +25,14 @@ class PaymentIntentRepository {
     private final JsonMapper json;
     private final Clock clock;
     private final CheckoutSessionRepository sessions;
-    private final Behaviour behaviour;
+    private final FaultInjector behaviour;
 
     PaymentIntentRepository(
             JdbcClient database,
             JsonMapper json,
             Clock clock,
             CheckoutSessionRepository sessions,
-            Behaviour behaviour) {
+            FaultInjector behaviour) {
         this.database = database;
         this.json = json;
         this.clock = clock;

@@ -1,6 +1,6 @@
 package com.winemall.simulators.ses;
 
-import com.winemall.simulators.web.Behaviour;
+import com.winemall.simulators.web.FaultInjector;
 import com.winemall.simulators.web.SimulatedFailureException;
 import java.time.Clock;
 import java.util.Map;
@@ -21,11 +21,11 @@ import tools.jackson.databind.JsonNode;
 class SesController {
 
     private final EmailRepository emails;
-    private final Feedback feedback;
-    private final Behaviour behaviour;
+    private final FeedbackPublisher feedback;
+    private final FaultInjector behaviour;
     private final Clock clock;
 
-    SesController(EmailRepository emails, Feedback feedback, Behaviour behaviour, Clock clock) {
+    SesController(EmailRepository emails, FeedbackPublisher feedback, FaultInjector behaviour, Clock clock) {
         this.emails = emails;
         this.feedback = feedback;
         this.behaviour = behaviour;

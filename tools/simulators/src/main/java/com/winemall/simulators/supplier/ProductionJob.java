@@ -2,7 +2,7 @@ package com.winemall.simulators.supplier;
 
 import com.winemall.simulators.supplier.ProductionOrder.Delivery;
 import com.winemall.simulators.web.CallbackClient;
-import com.winemall.simulators.web.Delays;
+import com.winemall.simulators.web.Sleeper;
 import com.winemall.simulators.web.SignedCallbackClient;
 import jakarta.annotation.PreDestroy;
 import java.net.URI;
@@ -31,14 +31,14 @@ class ProductionJob {
 
     private final ProductionOrderRepository orders;
     private final SignedCallbackClient customer;
-    private final Delays delays;
+    private final Sleeper delays;
     private final AtomicReference<ProductionSettings> settings =
             new AtomicReference<>(ProductionSettings.DEFAULT);
     private final Set<UUID> started = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     ProductionJob(
-            ProductionOrderRepository orders, Customer mall, JsonMapper json, Clock clock, Delays delays) {
+            ProductionOrderRepository orders, Customer mall, JsonMapper json, Clock clock, Sleeper delays) {
         var callback = new CallbackClient(mall.deliveriesTo(), Long.MAX_VALUE);
         this.orders = orders;
         this.customer = new SignedCallbackClient(callback, mall.deliveriesSecret(), json, clock);

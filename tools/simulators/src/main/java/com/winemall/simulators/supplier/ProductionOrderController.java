@@ -1,6 +1,6 @@
 package com.winemall.simulators.supplier;
 
-import com.winemall.simulators.web.Behaviour;
+import com.winemall.simulators.web.FaultInjector;
 import com.winemall.simulators.web.IdempotencyKeys;
 import com.winemall.simulators.web.InvalidParameterException;
 import com.winemall.simulators.web.Problems;
@@ -26,14 +26,14 @@ class ProductionOrderController {
 
     private final ProductionOrderRepository orders;
     private final ProductionJob production;
-    private final Behaviour behaviour;
+    private final FaultInjector behaviour;
     private final SettingsChange change;
     private final Clock clock;
 
     ProductionOrderController(
             ProductionOrderRepository orders,
             ProductionJob production,
-            Behaviour behaviour,
+            FaultInjector behaviour,
             SettingsChange change,
             Clock clock) {
         this.orders = orders;

@@ -1,10 +1,10 @@
 package com.winemall.simulators.supplier;
 
-import com.winemall.simulators.web.Behaviour;
+import com.winemall.simulators.web.FaultInjector;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
 /// The supplier that stock is replenished from.
 @ConfigurationPropertiesScan
-@SpringBootApplication(scanBasePackageClasses = {SupplierSimulator.class, Behaviour.class})
+@SpringBootApplication(scanBasePackageClasses = {SupplierSimulator.class, FaultInjector.class})
 public class SupplierSimulator {}

@@ -9,10 +9,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class BehaviourController {
 
-    private final Behaviour behaviour;
+    private final FaultInjector behaviour;
     private final SettingsChange change;
 
-    BehaviourController(Behaviour behaviour, SettingsChange change) {
+    BehaviourController(FaultInjector behaviour, SettingsChange change) {
         this.behaviour = behaviour;
         this.change = change;
     }

@@ -19,7 +19,7 @@ class SimulatorConfiguration {
     }
 
     @Bean
-    Delays delays() {
+    Sleeper delays() {
         return SimulatorConfiguration::sleep;
     }
 

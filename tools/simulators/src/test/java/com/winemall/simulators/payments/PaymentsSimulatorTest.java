@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.simulators.TestSimulator;
 import com.winemall.simulators.TestSimulator.Reply;
-import com.winemall.simulators.web.Delays;
+import com.winemall.simulators.web.Sleeper;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +34,7 @@ class PaymentsSimulatorTest {
     @TempDir private static Path data;
     private static TestSimulator simulator;
 
-    private static volatile Delays delays;
+    private static volatile Sleeper delays;
 
     @BeforeAll
     static void start() {

@@ -21,7 +21,7 @@ class DataLossDetector extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(DataLossDetector.class);
 
-    private final DataLosses dataLosses;
+    private final DataLossService dataLosses;
     private final DataLossRepository tables;
     private final HeartbeatTopicClient published;
     private final String service;
@@ -31,7 +31,7 @@ class DataLossDetector extends Worker {
     private volatile boolean isPublishingFailing;
 
     DataLossDetector(
-            DataLosses dataLosses,
+            DataLossService dataLosses,
             DataLossRepository tables,
             HeartbeatTopicClient published,
             Environment environment) {

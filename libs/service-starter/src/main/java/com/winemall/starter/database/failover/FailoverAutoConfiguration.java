@@ -17,7 +17,7 @@ public class FailoverAutoConfiguration {
             @Override
             public Object postProcessBeforeInitialization(Object bean, String name) {
                 if (bean instanceof HikariDataSource pool) {
-                    pool.setDataSource(new ServerConnections(pool));
+                    pool.setDataSource(new FailoverDataSource(pool));
                 }
                 return bean;
             }
@@ -27,6 +27,6 @@ public class FailoverAutoConfiguration {
     @Bean
     FailoverWatcher failoverWatcher(DataSource database) throws SQLException {
         return new FailoverWatcher(
-                (ServerConnections) database.unwrap(HikariDataSource.class).getDataSource());
+                (FailoverDataSource) database.unwrap(HikariDataSource.class).getDataSource());
     }
 }

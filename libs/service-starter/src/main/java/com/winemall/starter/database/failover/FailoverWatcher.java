@@ -20,9 +20,9 @@ final class FailoverWatcher extends Worker {
     /// A replaced primary may keep responding, so even a working connection is renewed.
     private static final int CHECKS_PER_CONNECTION = 10;
 
-    private final ServerConnections connections;
+    private final FailoverDataSource connections;
 
-    FailoverWatcher(ServerConnections connections) {
+    FailoverWatcher(FailoverDataSource connections) {
         super("failover-watcher");
         this.connections = connections;
     }

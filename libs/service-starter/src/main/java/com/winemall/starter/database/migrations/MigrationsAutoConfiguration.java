@@ -20,7 +20,7 @@ public class MigrationsAutoConfiguration {
         return new CheckedMigration(
                 switch (settings.migrations()) {
                     case RUN, ONLY -> Flyway::migrate;
-                    case AWAIT -> new AwaitedSchema(settings.migrationsAwaitMax(), clock);
+                    case AWAIT -> new AwaitSchemaStrategy(settings.migrationsAwaitMax(), clock);
                 });
     }
 

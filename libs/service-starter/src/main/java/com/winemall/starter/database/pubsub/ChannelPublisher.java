@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.Outage;
 import com.winemall.starter.Worker;
-import com.winemall.starter.database.pubsub.PeerHeartbeats.Beat;
+import com.winemall.starter.database.pubsub.PeerHeartbeatMonitor.Beat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,7 +71,7 @@ class ChannelPublisher extends Worker {
             List<Queued> batch = new ArrayList<>();
             if (System.nanoTime() - beatDueNanos >= 0) {
                 batch.add(heartbeat(Beat.ALIVE));
-                beatDueNanos = System.nanoTime() + PeerHeartbeats.INTERVAL.toNanos();
+                beatDueNanos = System.nanoTime() + PeerHeartbeatMonitor.INTERVAL.toNanos();
             } else {
                 Optional.ofNullable(queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS))
                         .ifPresent(batch::add);
@@ -85,7 +85,7 @@ class ChannelPublisher extends Worker {
     }
 
     private Queued heartbeat(Beat beat) {
-        return new Queued(PeerHeartbeats.CHANNEL, List.of(beat.of(instance)));
+        return new Queued(PeerHeartbeatMonitor.CHANNEL, List.of(beat.of(instance)));
     }
 
     private void sendWithQueued(List<Queued> batch) throws InterruptedException {

@@ -1,6 +1,6 @@
 package com.winemall.starter.messaging.deadletter;
 
-import com.winemall.starter.jobs.PolledGauges;
+import com.winemall.starter.jobs.GaugePoller;
 import com.winemall.starter.messaging.PollListener;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -22,7 +22,7 @@ class DeadLetterGauges {
     DeadLetterGauges(
             DeadLetterRepository table,
             ObjectProvider<PollListener<?>> listeners,
-            PolledGauges gauges,
+            GaugePoller gauges,
             MeterRegistry meters) {
         this.table = table;
         this.consumers =

@@ -2,7 +2,7 @@ package com.winemall.starter.messaging.deadletter;
 
 import com.winemall.starter.Outage;
 import com.winemall.starter.messaging.DeadRecord;
-import com.winemall.starter.messaging.PollConsumers;
+import com.winemall.starter.messaging.PollConsumerRegistry;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Action;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Outcome;
 import com.winemall.starter.messaging.deadletter.DeadLetter.Status;
@@ -20,14 +20,14 @@ final class DeadLetterHandler {
     private static final Logger log = LoggerFactory.getLogger(DeadLetterHandler.class);
 
     private final DeadLetterRepository table;
-    private final PollConsumers consumers;
+    private final PollConsumerRegistry consumers;
     private final Outbox outbox;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     DeadLetterHandler(
             DeadLetterRepository table,
-            PollConsumers consumers,
+            PollConsumerRegistry consumers,
             Outbox outbox,
             TransactionOperations transaction,
             Clock clock) {

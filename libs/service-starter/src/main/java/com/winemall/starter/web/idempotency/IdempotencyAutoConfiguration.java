@@ -5,7 +5,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.annotation.Import;
 
-/// Provides [Idempotency].
+/// Provides [IdempotencyService].
 @AutoConfiguration(after = TransactionAutoConfiguration.class)
-@Import({Idempotency.class, PersonalDataEraser.class, IdempotencyKeyRepository.class})
+@Import({IdempotencyService.class, PersonalDataEraser.class, IdempotencyKeyRepository.class})
 public class IdempotencyAutoConfiguration {}

@@ -10,7 +10,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /// Adds the header and its problem codes to the OpenAPI document, for a controller method that uses
-/// [Idempotency].
+/// [IdempotencyService].
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 @ProblemCodes({"409 REQUEST_IN_PROGRESS", "422 IDEMPOTENCY_KEY_REUSED"})

@@ -221,7 +221,7 @@ class DataLossIT {
 
         final MeterRegistry meters = new SimpleMeterRegistry();
         final HeartbeatTopicClient published;
-        final DataLosses dataLosses;
+        final DataLossService dataLosses;
         final DataLossDetector detector;
 
         Instance() {
@@ -231,7 +231,7 @@ class DataLossIT {
         Instance(HeartbeatTopicClient published) {
             var tables = new DataLossRepository(jdbc);
             this.published = published;
-            dataLosses = new DataLosses(tables, transaction, UUID::randomUUID, meters);
+            dataLosses = new DataLossService(tables, transaction, UUID::randomUUID, meters);
             detector =
                     new DataLossDetector(
                             dataLosses,

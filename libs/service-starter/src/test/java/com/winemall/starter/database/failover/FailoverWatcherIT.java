@@ -35,7 +35,7 @@ class FailoverWatcherIT {
         pool.setUsername("postgres");
         pool.setMaximumPoolSize(3);
         pool.addDataSourceProperty("socketTimeout", "30");
-        var connections = new ServerConnections(pool);
+        var connections = new FailoverDataSource(pool);
         pool.setDataSource(connections);
         jdbc.sql("create table sold (bottle text)").update();
         watcher = new FailoverWatcher(connections);
@@ -108,7 +108,7 @@ class FailoverWatcherIT {
         }
     }
 
-    /// [PostgresSockets] explains why pgjdbc 42.7.14 on JDK 25 takes twice its timeout otherwise.
+    /// [PostgresSocketFactory] explains why pgjdbc 42.7.14 on JDK 25 takes twice its timeout otherwise.
     @Test
     void a_statement_to_a_silent_server_fails_after_one_timeout() throws Exception {
         var timeout = Duration.ofSeconds(3);

@@ -217,7 +217,7 @@ class MigrationsIT {
     }
 
     private void awaitSchema(Duration max) {
-        new CheckedMigration(new AwaitedSchema(max, Clock.systemUTC())).migrate(flyway);
+        new CheckedMigration(new AwaitSchemaStrategy(max, Clock.systemUTC())).migrate(flyway);
     }
 
     private List<String> tables() {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// An order's mutable state. Only its [Order] and that order's views can reach it. Not thread-safe.
 ///
 /// A new field needs a line here, an accessor in [Order] or in the view of its subject, a method in
-/// [OrderBuilder], and two lines in `OrderRows`.
+/// [OrderBuilder], and two lines in `OrderRowMapper`.
 final class OrderState {
 
     Checkout checkout;

@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.ballot;
 import com.winemall.order.sales.core.sale.Shrinkage;
 import java.util.List;
 
-/// How far the file of a ballot's outcomes is written. `BallotOutcomes` adds to it.
+/// How far the file of a ballot's outcomes is written. `BallotOutcomePublisher` adds to it.
 ///
 /// @param lastHash the hash of the last line; empty for an empty file
 /// @param wines what the file has said about each item so far

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An allocation admits the customers on the merchant's list. These are the rules that need the
 /// whole list of one wine; what one customer does with a share is in `LockedShare`. All wines of an
-/// offer have the same times, and share their [AllocationMails].
+/// offer have the same times, and share their [AllocationMailCollector].
 public final class AllocationRules implements AdmissionRules {
 
     /// The reminder is sent this long before the end, but not before half of the time has passed.
@@ -396,7 +396,7 @@ public final class AllocationRules implements AdmissionRules {
         list.draw(sale.current(), Action.GRANTED, customer, quantity, null);
     }
 
-    AllocationMails mails() {
+    AllocationMailCollector mails() {
         return sale.offer.listMails;
     }
 

@@ -83,7 +83,7 @@ final class BallotFile {
     private static String item(LockedSale item) {
         return object(
                 text("productId", item.plan.productId())
-                        + value("quantity", BallotOrders.unitsOf(item))
+                        + value("quantity", BallotOrderAllocator.unitsOf(item))
                         + value("price", item.plan.price())
                         + value("perCustomer", item.plan.perCustomer())
                         + value("writtenOff", item.shrinkage.writtenOff())

@@ -42,8 +42,8 @@ public final class LockedBallot {
     private final BallotTerms terms;
     private final PageSizes sizes;
     private final ListSigner signer;
-    private final BallotOrders orders;
-    private final Optional<BallotOutcomes> outcomes;
+    private final BallotOrderAllocator orders;
+    private final Optional<BallotOutcomePublisher> outcomes;
 
     private Step step;
     private @Nullable Instant dueAt;
@@ -66,8 +66,8 @@ public final class LockedBallot {
         list = stored.list();
         beacon = stored.beacon();
         resultHash = stored.resultHash();
-        outcomes = BallotOutcomes.caughtUp(offer, resultHash);
-        orders = new BallotOrders(offer, sizes.orders(), stored.unwanted(), outcomes);
+        outcomes = BallotOutcomePublisher.caughtUp(offer, resultHash);
+        orders = new BallotOrderAllocator(offer, sizes.orders(), stored.unwanted(), outcomes);
     }
 
     /// Stores the verified round. Only a published list can get it.
@@ -122,7 +122,7 @@ public final class LockedBallot {
         var file = new BallotFile(first.id, cursor);
         var entries = records.entries(cursor.after(), sizes.lots());
         if (entries.isEmpty()) {
-            var quantities = offer.items().stream().map(BallotOrders::unitsOf).toList();
+            var quantities = offer.items().stream().map(BallotOrderAllocator::unitsOf).toList();
             file.endList(offer, records.lottery());
             list =
                     new Ballot.ClosedList(
@@ -131,7 +131,7 @@ public final class LockedBallot {
                             cursor.lines(),
                             quantities,
                             signer.sign(first.id, file.lastHash()));
-            records.store(BallotOutcomes.emptyFile(offer));
+            records.store(BallotOutcomePublisher.emptyFile(offer));
             begin(Step.LISTED);
         } else {
             var former = records.whoLeft(customersOf(entries));
@@ -361,7 +361,7 @@ public final class LockedBallot {
     private Ballot store() {
         var progress = new Ballot(step, dueAt, cursor, list, beacon, resultHash, orders.unwanted());
         records.store(progress);
-        outcomes.ifPresent(BallotOutcomes::store);
+        outcomes.ifPresent(BallotOutcomePublisher::store);
         return progress;
     }
 

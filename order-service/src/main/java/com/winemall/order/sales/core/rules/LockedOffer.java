@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// All items of an offer in the transaction that has locked them. The caller stores each of them.
 public final class LockedOffer {
 
-    final AllocationMails listMails = new AllocationMails(this);
+    final AllocationMailCollector listMails = new AllocationMailCollector(this);
 
     private final Function<SaleId, SaleRecordRepository> records;
     private List<LockedSale> items;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core.rules;
 
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.order.sales.core.sale.ReleasePools;
+import com.winemall.order.sales.core.sale.ReleasePoolService;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.sale.SaleRefusal;
 import com.winemall.order.sales.core.sale.SaleStatus;
@@ -148,7 +148,7 @@ final class ReleaseRules implements AdmissionRules {
                 : Optional.empty();
     }
 
-    private ReleasePools pools() {
+    private ReleasePoolService pools() {
         return sale.context.pools();
     }
 }

@@ -23,7 +23,7 @@ public record SaleContext(
         Instant now,
         Supplier<UUID> ids,
         OrderTimes orderTimes,
-        ReleasePools pools,
+        ReleasePoolService pools,
         UnpaidLimits limits,
         ToIntFunction<ProductId> packSizes,
         ClosedDays closedDays,

@@ -28,7 +28,7 @@ import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.ballot.WonOrder;
 import com.winemall.order.sales.core.sale.Leftover;
 import com.winemall.order.sales.core.sale.Offer;
-import com.winemall.order.sales.core.sale.ReleasePools;
+import com.winemall.order.sales.core.sale.ReleasePoolService;
 import com.winemall.order.sales.core.sale.Safeguards;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleContext;
@@ -61,8 +61,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A sale and its records in memory. Each call is one transaction, as with `SaleChanges`.
-public final class StoredSale implements SaleRecordRepository, ReleasePools {
+/// A sale and its records in memory. Each call is one transaction, as with `SaleChangeService`.
+public final class StoredSale implements SaleRecordRepository, ReleasePoolService {
 
     public static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     public static final Instant END = NOON.plusSeconds(3_600);

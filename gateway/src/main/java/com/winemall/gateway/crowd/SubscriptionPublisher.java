@@ -1,0 +1,236 @@
+package com.winemall.gateway.crowd;
+
+import com.winemall.gateway.routing.ServiceClient;
+import com.winemall.gateway.server.Quota;
+import com.winemall.gateway.server.QuotaFactory;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
+import reactor.core.publisher.Flux;
+
+/// Pushes [MicroCache] responses, such as a release's state, to subscribed pages. Each is fetched
+/// once a second and encoded once, regardless of the number of pages. A [Broadcast] throttles the
+/// fan-out, which is the first work to be shed under load.
+///
+/// Access is rechecked before each push, because the merchant can change the age check while pages
+/// are open. [PageConnectionRegistry] closes connections with an expired or revoked token.
+@Component
+class SubscriptionPublisher {
+
+    private static final Logger log = LoggerFactory.getLogger(SubscriptionPublisher.class);
+
+    /// How many paths one page may watch.
+    static final int PATHS_MAX = 5;
+
+    private static final Duration TICK = Duration.ofMillis(250);
+
+    /// The cool-down after an overload, in ticks. Pages have just received their responses, and the
+    /// winners' orders need the CPU.
+    private static final int RECOVERY_TICKS = 12;
+
+    /// All pages together can watch at most this many paths, because each path costs a service one
+    /// request a second.
+    private static final int WATCHES_MAX = 200;
+
+    /// A watch is charged to one page's quota and is free for the others, so a popular release can
+    /// always be watched.
+    private static final int PER_ADDRESS_MAX = 20;
+
+    private static final int PER_CALLER_MAX = 10;
+
+    private final Map<String, Watch> watches = new ConcurrentHashMap<>();
+    private final MicroCache cache;
+    private final Quota quota;
+    private final LoadMonitor load;
+    private Disposable ticking = Disposables.disposed();
+    private int recoveryTicksLeft;
+
+    SubscriptionPublisher(MicroCache cache, LoadMonitor load, QuotaFactory quotas) {
+        this.quota = quotas.create("watches", WATCHES_MAX, PER_ADDRESS_MAX, PER_CALLER_MAX);
+        this.cache = cache;
+        this.load = load;
+    }
+
+    /// Replaces a page's subscriptions. Paths that are uncacheable, forbidden or over quota are
+    /// skipped, and the page keeps polling them.
+    void replace(PageConnection page, List<String> wanted) {
+        var paths =
+                wanted.stream()
+                        .distinct()
+                        .limit(PATHS_MAX)
+                        .filter(it -> cache.has(it, page.token()))
+                        .toList();
+        var before = Objects.requireNonNullElse(page.watched(), List.<String>of());
+        // Only a page's first request bypasses the throttle, so that clients cannot abuse it.
+        boolean isAtOnce = page.watched() == null && load.admits(Priority.WATCHING);
+        page.watch(paths);
+        for (var path : before) {
+            if (!paths.contains(path)) {
+                watches.computeIfPresent(path, (_, watch) -> watch.without(List.of(page)));
+            }
+        }
+        for (var path : paths) {
+            watches.compute(
+                    path,
+                    (_, watch) -> watch == null ? begin(path, page) : watch.with(page, isAtOnce));
+        }
+    }
+
+    private @Nullable Watch begin(String path, PageConnection page) {
+        var lease = quota.tryTake(page.client());
+        return lease == null ? null : new Watch(path, page, lease).with(page, false);
+    }
+
+    private void tick() {
+        if (load.admits(Priority.WATCHING)) {
+            watches.values().forEach(watch -> watch.tick(recoveryTicksLeft == 0));
+            recoveryTicksLeft = Math.max(0, recoveryTicksLeft - 1);
+        } else {
+            recoveryTicksLeft = RECOVERY_TICKS;
+        }
+    }
+
+    @PostConstruct
+    void start() {
+        ticking =
+                Flux.interval(TICK)
+                        .onBackpressureDrop()
+                        .doOnNext(_ -> tick())
+                        .doOnError(e ->
+                                log.atError()
+                                        .setCause(e)
+                                        .log("WebSocket broadcast failed; retrying"))
+                        .retry()
+                        .subscribe();
+    }
+
+    @PreDestroy
+    void stop() {
+        ticking.dispose();
+    }
+
+    /// The pages that watch one path.
+    private final class Watch {
+
+        private final String path;
+        private final Broadcast broadcast = new Broadcast();
+        private final AtomicBoolean isReading = new AtomicBoolean();
+        private volatile boolean isUnknown;
+
+        /// The page whose quota the lease is charged to. Both are guarded by the map's `compute`
+        /// for this path.
+        private PageConnection holder;
+
+        private Quota.Lease lease;
+
+        Watch(String path, PageConnection holder, Quota.Lease lease) {
+            this.holder = holder;
+            this.lease = lease;
+            this.path = path;
+        }
+
+        Watch with(PageConnection page, boolean isAtOnce) {
+            broadcast.add(page, isAtOnce);
+            return this;
+        }
+
+        /// Removes the pages. If one was the holder, another page takes over. Returns null if no
+        /// page can, which ends this watch; a frame without a body then makes the remaining pages
+        /// poll.
+        @Nullable Watch without(List<PageConnection> leaving) {
+            leaving.forEach(broadcast::remove);
+            if (!leaving.contains(holder)) {
+                return this;
+            }
+            lease.close();
+            for (var other : broadcast.pages()) {
+                var taken = quota.tryTake(other.client());
+                if (taken != null) {
+                    holder = other;
+                    lease = taken;
+                    return this;
+                }
+            }
+            broadcast.endWith(frame(""));
+            return null;
+        }
+
+        /// Removes the pages that may no longer read this path. The frame without a body makes them
+        /// poll, and the gateway's refusal then tells them what to do.
+        private void dismissBarred() {
+            var readers = cache.readersOf(path);
+            if (readers.size() == AccessLevel.values().length) {
+                return;
+            }
+            var barred =
+                    broadcast.pages().stream()
+                            .filter(it -> !readers.contains(it.accessLevel()))
+                            .toList();
+            if (!barred.isEmpty()) {
+                watches.computeIfPresent(path, (_, watch) -> watch.without(barred));
+                barred.forEach(page -> page.send(frame("")));
+            }
+        }
+
+        private void end() {
+            watches.compute(
+                    path,
+                    (_, watch) -> {
+                        lease.close();
+                        return equals(watch) ? null : watch;
+                    });
+        }
+
+        private String frame(String body) {
+            return "{\"type\":\"resource\",\"path\":\"" + path + "\"" + body + "}";
+        }
+
+        void tick(boolean mayHurry) {
+            dismissBarred();
+            read();
+            broadcast.tick(mayHurry);
+            // A path that is not found is no longer read once all its pages have been told so.
+            if (isUnknown && broadcast.isDelivered()) {
+                end();
+            }
+        }
+
+        /// If the service does not respond, pages keep the last state and the next tick retries.
+        private void read() {
+            var reader = broadcast.pages().stream().findAny();
+            if (reader.isPresent() && isReading.compareAndSet(false, true)) {
+                cache.get(path, reader.get().token())
+                        .doFinally(_ -> isReading.set(false))
+                        .subscribe(
+                                this::take,
+                                e ->
+                                        log.atDebug()
+                                                .setCause(e)
+                                                .log("failed to fetch watched resource"));
+            }
+        }
+
+        /// Publishes the response as the latest state. A 404 becomes a frame without a body, which
+        /// makes the page fetch the error itself. Other errors are ignored.
+        private void take(ServiceClient.Response answer) {
+            if (answer.isOk()) {
+                isUnknown = false;
+                broadcast.publish(frame(",\"body\":" + answer.body()));
+            } else if (answer.isUnknown()) {
+                broadcast.publish(frame(""));
+                isUnknown = true;
+            }
+        }
+    }
+}

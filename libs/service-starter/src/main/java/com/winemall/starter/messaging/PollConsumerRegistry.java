@@ -1,0 +1,213 @@
+package com.winemall.starter.messaging;
+
+import com.winemall.starter.messaging.ConsumerGroupLeaver.Member;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.KafkaAdmin;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.LoggingCommitCallback;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Runs one consumer, on one thread, for every [PollListener] and [RecordListener] of the service.
+public final class PollConsumerRegistry implements SmartLifecycle {
+
+    private static final Duration OFFSET_COMMIT_INTERVAL = Duration.ofMillis(250);
+    private static final Duration REFUSAL_RETRY_INTERVAL = Duration.ofSeconds(3);
+
+    /// A record or a shutdown ends a poll at once. Empty polls should be rare, because Spring wakes
+    /// the thread many times during the pause that follows each of them.
+    private static final Duration BATCHED_POLL_TIMEOUT = Duration.ofMinutes(1);
+
+    private final List<PollConsumer<?>> consumers;
+    private final List<ConcurrentMessageListenerContainer<String, byte[]>> containers;
+    private final ConsumerGroupLeaver groups;
+    private final HandledOffsetRepository handled;
+    private final AuthenticationFailureDetector refusedLogins;
+
+    /// @throws IllegalStateException if two consumers have the same name, and so the same group
+    PollConsumerRegistry(
+            ObjectProvider<PollListener<?>> listeners,
+            ObjectProvider<RecordListener> others,
+            Environment environment,
+            ConsumerFactory<String, byte[]> factory,
+            KafkaAdmin admin,
+            MessageCodec codec,
+            TransactionOperations transaction,
+            MessagePublisher publisher,
+            MessageTracing tracing,
+            HandledOffsetRepository handled,
+            MessagingProperties properties,
+            MeterRegistry meters,
+            Clock clock) {
+        this.consumers =
+                listeners
+                        .orderedStream()
+                        .<PollConsumer<?>>map(listener ->
+                                new PollConsumer<>(
+                                        listener,
+                                        codec,
+                                        transaction,
+                                        publisher,
+                                        tracing,
+                                        meters,
+                                        clock))
+                        .toList();
+        var all =
+                Stream.concat(
+                                consumers.stream(),
+                                others.orderedStream().filter(other -> !other.topics().isEmpty()))
+                        .toList();
+        var service = environment.getRequiredProperty("spring.application.name");
+        if (all.stream().map(RecordListener::name).distinct().count() < all.size()) {
+            throw new IllegalStateException(service + " has two listeners of the same name");
+        }
+        this.containers =
+                all.stream()
+                        .map(listener -> new ReplayFilter(listener, handled))
+                        .map(listener -> container(service, listener, factory, properties))
+                        .toList();
+        this.groups = new ConsumerGroupLeaver(admin);
+        this.handled = handled;
+        this.refusedLogins = new AuthenticationFailureDetector(containers, clock);
+    }
+
+    /// Redelivers a dead letter to the consumer that could not handle it, in the caller's
+    /// transaction. Throws whatever that consumer throws.
+    ///
+    /// @return the consumer's replies, to be sent if the transaction commits
+    /// @throws MalformedMessageException if the record still cannot be deserialised
+    /// @throws IllegalStateException if the service has no such consumer any more
+    public List<Outgoing> redeliver(DeadRecord letter) {
+        return consumers.stream()
+                .filter(consumer -> consumer.isSourceOf(letter))
+                .findAny()
+                .orElseThrow(() ->
+                        new IllegalStateException(
+                                "this service has no consumer %s of %s any more"
+                                        .formatted(letter.consumer(), letter.topic())))
+                .handleAgain(letter);
+    }
+
+    @Override
+    public void start() {
+        containers.forEach(ConcurrentMessageListenerContainer::start);
+    }
+
+    @Override
+    public void stop() {
+        // Each consumer waits for its pending fetch when it closes, so all stop at the same time.
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            containers.forEach(container -> threads.execute(container::stop));
+        }
+        handled.storeAdded();
+        groups.leave(containers.stream().flatMap(PollConsumerRegistry::member).toList());
+    }
+
+    /// Empty for a consumer without an instance ID, which leaves its group by itself.
+    private static Stream<Member> member(
+            ConcurrentMessageListenerContainer<String, byte[]> container) {
+        var settings = container.getContainerProperties();
+        var group = Objects.requireNonNull(settings.getGroupId());
+        return Stream.ofNullable(
+                        settings.getKafkaConsumerProperties()
+                                .getProperty(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG))
+                .map(instanceId -> new Member(group, instanceId));
+    }
+
+    @Override
+    public boolean isRunning() {
+        return containers.stream().anyMatch(ConcurrentMessageListenerContainer::isRunning);
+    }
+
+    Health health() {
+        return refusedLogins.haveLastedTooLong()
+                ? Health.down().withDetail("login", "refused").build()
+                : health(containers);
+    }
+
+    /// Down if a consumer has ended because of a fatal error.
+    static Health health(List<ConcurrentMessageListenerContainer<String, byte[]>> containers) {
+        var stopped =
+                containers.stream()
+                        .filter(container -> !container.isInExpectedState())
+                        .map(ConcurrentMessageListenerContainer::getBeanName)
+                        .toList();
+        return stopped.isEmpty()
+                ? Health.up().build()
+                : Health.down().withDetail("stopped", stopped).build();
+    }
+
+    private static ConcurrentMessageListenerContainer<String, byte[]> container(
+            String service,
+            RecordListener listener,
+            ConsumerFactory<String, byte[]> factory,
+            MessagingProperties properties) {
+        var group = service + "." + listener.name();
+        var settings = new ContainerProperties(listener.topics().toArray(String[]::new));
+        settings.setGroupId(group);
+        setOffsetCommits(settings, listener.pollMode());
+        settings.setMessageListener(listener);
+        // Otherwise the consumer stops if its user or its ACLs do not exist yet.
+        settings.setAuthExceptionRetryInterval(REFUSAL_RETRY_INTERVAL);
+        settings.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(listener.name() + "."));
+        settings.setIdleBetweenPolls(listener.pollMode().pause().toMillis());
+        settings.getKafkaConsumerProperties()
+                .setProperty(
+                        ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
+                        Long.toString(listener.pollMode().fetchWait().toMillis()));
+        if (properties.instanceId() != null) {
+            settings.getKafkaConsumerProperties()
+                    .put(
+                            ConsumerConfig.GROUP_INSTANCE_ID_CONFIG,
+                            properties.instanceId() + "." + listener.name());
+        }
+        var container = new ConcurrentMessageListenerContainer<>(factory, settings);
+        container.setBeanName(group);
+        // Otherwise Spring appends a number to the client ID.
+        container.setAlwaysClientIdSuffix(false);
+        container.setCommonErrorHandler(new PollRetryHandler());
+        return container;
+    }
+
+    /// After a crash, the polls whose offsets were not committed are redelivered, which is
+    /// harmless.
+    private static void setOffsetCommits(ContainerProperties settings, PollMode mode) {
+        settings.setSyncCommits(false);
+        // Every rolling update rebalances the groups, and a later commit covers the same offsets.
+        var logging = new LoggingCommitCallback();
+        settings.setCommitCallback((offsets, failure) -> {
+            if (!(failure instanceof RebalanceInProgressException)) {
+                logging.onComplete(offsets, failure);
+            }
+        });
+        switch (mode) {
+            case IMMEDIATE -> {
+                // Polls can follow each other quickly, so their offsets are committed at an
+                // interval. The last ones are committed when a poll returns empty.
+                settings.setAckMode(AckMode.TIME);
+                settings.setAckTime(OFFSET_COMMIT_INTERVAL.toMillis());
+                settings.setPollTimeout(OFFSET_COMMIT_INTERVAL.toMillis());
+            }
+            // Each poll commits its own offsets, so an idle consumer need not wake up for them.
+            case BATCHED -> {
+                settings.setAckMode(AckMode.BATCH);
+                settings.setPollTimeout(BATCHED_POLL_TIMEOUT.toMillis());
+            }
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package com.winemall.spreadsheets;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// Collects the cells of one sheet while a file is parsed, and rejects the file as soon as they
+/// would take too much of the heap.
+final class CellCollector {
+
+    /// Columns further to the right are ignored.
+    private static final int COLUMNS_MAX = 256;
+
+    private static final long HEAP_BYTES_MAX = 48L * 1024 * 1024;
+
+    /// What a string costs beside its characters.
+    private static final int STRING_BYTES = 48;
+
+    private static final int REFERENCE_BYTES = 6;
+
+    /// Lists repeat countries, types and prices thousands of times, so equal texts share a string.
+    private static final int SHARED_TEXTS_MAX = 30_000;
+
+    /// Control characters other than tabs and line breaks, and spaces without width.
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\uFEFF\\u200B&&[^\\t\\n]]");
+
+    /// Programs write `="0123"` or `'0123` to keep Excel from reading a code as a number.
+    private static final Pattern GUARDED_CODE =
+            Pattern.compile("=\"(.*)\"|'((?=.*\\d)[\\p{Alnum}-]+)");
+
+    private final SortedMap<Integer, List<String>> rows = new TreeMap<>();
+    private final Map<String, String> sharedTexts = new HashMap<>();
+    private long heapBytes;
+
+    /// @param row the 0-based row index
+    /// @param column the 0-based column index
+    void put(int row, int column, String raw) {
+        var text = raw.isEmpty() || column >= COLUMNS_MAX ? "" : cleaned(raw);
+        if (text.isEmpty()) {
+            return;
+        }
+        var cells = rows.computeIfAbsent(row, _ -> new ArrayList<>());
+        while (cells.size() <= column) {
+            cells.add("");
+            heapBytes += REFERENCE_BYTES;
+        }
+        cells.set(column, shared(text));
+        if (heapBytes > HEAP_BYTES_MAX || rows.size() > SpreadsheetReader.ROWS_MAX) {
+            throw SpreadsheetFault.TOO_LARGE.problem();
+        }
+    }
+
+    boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
+    List<SpreadsheetReader.Row> rows() {
+        return rows.entrySet().stream()
+                .map(it ->
+                        new SpreadsheetReader.Row(
+                                it.getKey() + 1, Collections.unmodifiableList(it.getValue())))
+                .toList();
+    }
+
+    private String shared(String text) {
+        var known = sharedTexts.get(text);
+        if (known != null) {
+            return known;
+        }
+        if (sharedTexts.size() < SHARED_TEXTS_MAX) {
+            sharedTexts.put(text, text);
+        }
+        heapBytes += STRING_BYTES + 2L * text.length();
+        return text;
+    }
+
+    /// The text is normalised to NFC, because macOS may write an accent or a Korean syllable as
+    /// several characters, which would not match the same word from a keyboard.
+    private static String cleaned(String raw) {
+        var visible = INVISIBLE.matcher(raw).replaceAll("").replace('\u00A0', ' ').strip();
+        var text = Normalizer.normalize(visible, Normalizer.Form.NFC);
+        var guarded = GUARDED_CODE.matcher(text);
+        return guarded.matches()
+                ? Objects.requireNonNullElse(guarded.group(1), guarded.group(2))
+                : CsvWriter.textOf(text);
+    }
+}

@@ -1,0 +1,94 @@
+package com.winemall.notification.announcement;
+
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.mail.MailQueryRepository;
+import com.winemall.notification.mail.MailSettings;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Estimates when the last mail of an announcement is sent, from the shop's rate and the mails that
+/// go first. Mails about orders that are placed in the meantime add to that time.
+@Component
+class SendTimeEstimator {
+
+    private final AnnouncementRepository announcements;
+    private final AudienceRepository audience;
+    private final MailQueryRepository queries;
+    private final MailSettings settings;
+    private final Clock clock;
+
+    SendTimeEstimator(
+            AnnouncementRepository announcements,
+            AudienceRepository audience,
+            MailQueryRepository queries,
+            MailSettings settings,
+            Clock clock) {
+        this.announcements = announcements;
+        this.audience = audience;
+        this.queries = queries;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    Estimate of(Announcement announcement, NoticeMail.Announcement content, Instant sendAt) {
+        var size = audience.size(announcement.draft().groupId());
+        var duration = settings.timeToSend(size.recipients());
+        var lastAt = later(sendAt, endOfEarlierMails(announcement.id(), sendAt)).plus(duration);
+        var sale = content.sale();
+        var opensAt = sale != null && sale.release() ? sale.opensAt() : null;
+        return new Estimate(
+                size.recipients(),
+                size.leftOut(),
+                settings.perSecond(),
+                duration.toSeconds(),
+                lastAt,
+                opensAt,
+                opensAt != null && lastAt.isAfter(opensAt));
+    }
+
+    /// Returns when the mails that wait now, and the announcements that begin earlier, are sent.
+    private Instant endOfEarlierMails(AnnouncementId id, Instant sendAt) {
+        var end = clock.instant().plus(settings.timeToSend(queries.backlog()));
+        for (var other :
+                announcements.findByStatusAndSendAtLessThanEqualOrderBySendAt(
+                        Announcement.Status.SCHEDULED, sendAt)) {
+            if (!other.id().equals(id)) {
+                end =
+                        later(end, Objects.requireNonNull(other.sendAt()))
+                                .plus(
+                                        settings.timeToSend(
+                                                audience.size(other.draft().groupId())
+                                                        .recipients()));
+            }
+        }
+        return end;
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    /// The estimated audience and sending time of an announcement.
+    ///
+    /// @param recipients the number of customers who would receive it now
+    /// @param leftOut the number of customers excluded for lack of marketing consent or a
+    ///   suppressed address
+    /// @param perSecond the sending rate, in emails per second
+    /// @param seconds the sending duration at that rate, in seconds
+    /// @param lastAt when the last email would be sent
+    /// @param opensAt when the announced release opens; present only for a release
+    /// @param late whether the last email would be sent after the release opens
+    @Schema(name = "AnnouncementEstimate")
+    record Estimate(
+            int recipients,
+            int leftOut,
+            double perSecond,
+            long seconds,
+            Instant lastAt,
+            @Nullable Instant opensAt,
+            boolean late) {}
+}

@@ -1,0 +1,193 @@
+package com.winemall.notification.restock;
+
+import static java.util.Comparator.comparingLong;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import com.winemall.contracts.product.ProductEvent.StockReplenished;
+import com.winemall.notification.content.MailKind;
+import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailLockRepository;
+import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.UnsentMailRepository;
+import jakarta.validation.constraints.Min;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.validation.annotation.Validated;
+
+/// Manages restock notices. A notice ends when its customer orders the wine, after
+/// [RestockSettings#mailsMax] mails, or on request. It does not end just because other customers
+/// bought the restocked wine first.
+@Component
+public class RestockNoticeService {
+
+    private static final Logger log = LoggerFactory.getLogger(RestockNoticeService.class);
+    private static final int BATCH_MAX = 1_000;
+
+    private final RestockSubscriptionRepository subscriptions;
+    private final MailRepository mails;
+    private final UnsentMailRepository unsentMails;
+    private final RestockSettings settings;
+    private final Clock clock;
+    private final MailLockRepository locks;
+
+    RestockNoticeService(
+            RestockSubscriptionRepository subscriptions,
+            MailRepository mails,
+            UnsentMailRepository unsentMails,
+            RestockSettings settings,
+            Clock clock,
+            MailLockRepository locks) {
+        this.subscriptions = subscriptions;
+        this.mails = mails;
+        this.unsentMails = unsentMails;
+        this.settings = settings;
+        this.clock = clock;
+        this.locks = locks;
+    }
+
+    /// Writes a mail to each subscriber of these products. Of several restocks of one product only
+    /// the newest counts.
+    void announce(Collection<StockReplenished> restocks) {
+        if (restocks.isEmpty()) {
+            return;
+        }
+        locks.lock(MailLockRepository.Group.RESTOCKS);
+        Map<ProductId, StockReplenished> newest = new TreeMap<>();
+        for (var restock : restocks) {
+            newest.merge(
+                    restock.productId(),
+                    restock,
+                    BinaryOperator.maxBy(comparingLong(StockReplenished::version)));
+        }
+        newest.keySet().retainAll(subscriptions.store(newest.values()));
+        newest.values().forEach(this::announce);
+    }
+
+    private void announce(StockReplenished restock) {
+        int count = 0;
+        List<CustomerId> customers = List.of();
+        do {
+            var after = customers.isEmpty() ? null : customers.getLast();
+            customers = subscriptions.notify(restock, after, BATCH_MAX, settings.mailsMax());
+            mails.write(customers.stream().map(customer -> mail(restock, customer)).toList());
+            count += customers.size();
+        } while (customers.size() == BATCH_MAX);
+        log.atInfo()
+                .addKeyValue("productId", restock.productId())
+                .addKeyValue("version", restock.version())
+                .addKeyValue("customers", count)
+                .log("restock announced");
+    }
+
+    /// Subscribes the customers of orders that were out of stock, if the settings say so. If the
+    /// product has come back meanwhile, they get a mail at once.
+    ///
+    /// @param canceled the cancelled orders whose customers had not been told before
+    public void outOfStock(Collection<OrderCanceled> canceled) {
+        var losses = canceled.stream().flatMap(order -> LostSale.of(order).stream()).toList();
+        if (losses.isEmpty() || !settings.subscribeOutOfStock()) {
+            return;
+        }
+        var last =
+                subscriptions.lockLastRestocks(
+                        losses.stream().map(LostSale::productId).collect(Collectors.toSet()));
+        var now = clock.instant();
+        var restocked =
+                losses.stream()
+                        .filter(loss -> loss.isRestockedBy(last.get(loss.productId()), now))
+                        .collect(Collectors.toSet());
+        mails.write(
+                subscriptions.subscribe(losses, restocked).stream()
+                        .map(loss ->
+                                mail(
+                                        Objects.requireNonNull(last.get(loss.productId())),
+                                        loss.customerId()))
+                        .toList());
+    }
+
+    /// Ends the notices for wines that their customers have ordered. An outcome that may have
+    /// arrived before ends only the notices that are older than its order, because the customer may
+    /// have asked for another one since.
+    ///
+    /// @param certainlyNew the orders whose outcomes have arrived for the first time
+    public void ordered(Collection<OrderCompleted> orders, Set<OrderId> certainlyNew) {
+        if (!orders.isEmpty()) {
+            subscriptions.endOrdered(
+                    orders,
+                    it ->
+                            certainlyNew.contains(it.orderId())
+                                    ? null
+                                    : LostSale.orderedAt(it.orderId(), it.paymentDueAt()));
+        }
+    }
+
+    /// Ends the notice and withdraws mails that are not sent yet.
+    @Transactional
+    public void unsubscribe(CustomerId customer, ProductId product) {
+        locks.lock(MailLockRepository.Group.RESTOCKS);
+        subscriptions.unsubscribe(customer, product);
+        withdraw(customer, product);
+    }
+
+    /// Like [#unsubscribe], but also prevents later out-of-stock orders from subscribing the
+    /// customer again.
+    ///
+    /// @return false if the customer had opted out before
+    @Transactional
+    public boolean optOut(CustomerId customer, ProductId product) {
+        locks.lock(MailLockRepository.Group.RESTOCKS);
+        boolean changed = subscriptions.optOut(customer, product);
+        withdraw(customer, product);
+        log.atInfo()
+                .addKeyValue("customerId", customer)
+                .addKeyValue("productId", product)
+                .log("customer opted out of restock notices");
+        return changed;
+    }
+
+    private void withdraw(CustomerId customer, ProductId product) {
+        unsentMails.withdraw(customer, MailKind.RESTOCK, causePrefix(product));
+    }
+
+    private Mail mail(StockReplenished restock, CustomerId customer) {
+        return new Mail(
+                mails.newId(),
+                causePrefix(restock.productId()) + restock.version(),
+                null,
+                new Addressee.Customer(customer),
+                new NoticeMail.Restock(restock.productId(), restock.title(), restock.available()));
+    }
+
+    private static String causePrefix(ProductId product) {
+        return product + "/restock/";
+    }
+
+    /// @param subscribeOutOfStock whether customers whose order was out of stock get a notice
+    ///   without asking for it; in Korea that is advertising, which needs their consent
+    /// @param mailsMax the most mails that one notice sends; it ends earlier if the customer orders
+    ///   the wine
+    @Validated
+    @ConfigurationProperties("winemall.restock")
+    record RestockSettings(
+            @DefaultValue("false") boolean subscribeOutOfStock,
+            @DefaultValue("3") @Min(1) int mailsMax) {}
+}

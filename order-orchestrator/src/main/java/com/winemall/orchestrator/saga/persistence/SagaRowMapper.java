@@ -1,0 +1,83 @@
+package com.winemall.orchestrator.saga.persistence;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.orchestrator.saga.Saga;
+import com.winemall.orchestrator.saga.Saga.Cancellation;
+import com.winemall.orchestrator.saga.Saga.Pending;
+import com.winemall.orchestrator.saga.Saga.Reservation;
+import com.winemall.orchestrator.saga.SagaState;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Maps the rows of `saga`.
+@Component
+class SagaRowMapper {
+
+    /// The columns that [#saga] reads. A prepared `select *` would fail after a column is added.
+    static final String COLUMNS =
+            "definition_version, order_placed, state, data, due_at, paused, order_version, version";
+
+    private final JsonMapper json = JsonMapper.builder().build();
+
+    String write(Object value) {
+        return json.writeValueAsString(value);
+    }
+
+    <T> T read(String text, Class<T> type) {
+        return json.readValue(text, type);
+    }
+
+    String data(Saga saga) {
+        return write(
+                new Data(
+                        saga.startedSteps(),
+                        saga.pending(),
+                        saga.answered(),
+                        saga.reservation(),
+                        saga.discount(),
+                        saga.couponMinimum(),
+                        saga.paymentDueAt(),
+                        saga.cancellation()));
+    }
+
+    Saga saga(ResultSet row) throws SQLException {
+        var data = read(row.getString("data"), Data.class);
+        return new Saga(
+                row.getInt("definition_version"),
+                read(row.getString("order_placed"), OrderPlaced.class),
+                SagaState.valueOf(row.getString("state")),
+                data.startedSteps(),
+                data.pending(),
+                instantOrNull(row, "due_at"),
+                data.answered(),
+                data.reservation(),
+                data.discount(),
+                data.couponMinimum(),
+                data.paymentDueAt(),
+                data.cancellation(),
+                row.getBoolean("paused"),
+                row.getLong("order_version"),
+                row.getLong("version"));
+    }
+
+    /// The JSON in the column `data`. Some queries name its fields, too.
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record Data(
+            List<String> startedSteps,
+            @Nullable Pending pending,
+            @Nullable CommandId answered,
+            @Nullable Reservation reservation,
+            long discount,
+            @Nullable Long couponMinimum,
+            @Nullable Instant paymentDueAt,
+            @Nullable Cancellation cancellation) {}
+}

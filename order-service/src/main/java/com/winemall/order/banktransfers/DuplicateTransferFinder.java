@@ -1,0 +1,120 @@
+package com.winemall.order.banktransfers;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the transfers of a file that are already stored, also from a file of another format (ADR
+/// 105). Each stored transfer stands for at most one of the file, so two equal transfers stay two.
+/// Pure: no I/O.
+final class DuplicateTransferFinder {
+
+    private static final int LIKENESS_MAX = 7;
+
+    private DuplicateTransferFinder() {}
+
+    /// Returns the stored transfer for the id of each uploaded one that is known.
+    static Map<UUID, BankTransfer> among(List<BankTransfer> uploaded, List<BankTransfer> stored) {
+        Map<UUID, BankTransfer> known = new HashMap<>();
+        var unclaimed =
+                stored.stream()
+                        .map(Compared::of)
+                        .collect(
+                                Collectors.groupingBy(
+                                        Compared::key, Collectors.toCollection(ArrayList::new)));
+        var open = new ArrayList<>(uploaded.stream().map(Compared::of).toList());
+        // The closest pairs are made first, so that a vague one cannot take their partner.
+        for (int likeness = LIKENESS_MAX; likeness >= 0; likeness--) {
+            for (var line : open) {
+                var candidates = unclaimed.getOrDefault(line.key(), new ArrayList<>());
+                int index = indexOfPartner(line, candidates, likeness);
+                if (index >= 0) {
+                    known.put(line.transfer().id(), candidates.remove(index).transfer());
+                }
+            }
+            open.removeIf(it -> known.containsKey(it.transfer().id()));
+        }
+        return known;
+    }
+
+    private static int indexOfPartner(Compared line, List<Compared> candidates, int likeness) {
+        for (int i = 0; i < candidates.size(); i++) {
+            var candidate = candidates.get(i);
+            if (line.likenessTo(candidate) == likeness && line.canBe(candidate)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private record Key(LocalDate bookedOn, long amount, Currency currency) {}
+
+    private record Compared(BankTransfer transfer, Name payer, Name text) {
+
+        static Compared of(BankTransfer transfer) {
+            var line = transfer.line();
+            return new Compared(transfer, Name.of(line.payer()), Name.of(line.allText()));
+        }
+
+        Key key() {
+            var line = transfer.line();
+            return new Key(line.bookedOn(), line.amount(), line.currency());
+        }
+
+        int likenessTo(Compared other) {
+            var mine = transfer.line();
+            var theirs = other.transfer.line();
+            boolean hasSameMark =
+                    agree(mine.bankReference(), theirs.bankReference())
+                            || agree(mine.bookedAt(), theirs.bookedAt());
+            return (hasSameMark ? 4 : 0)
+                    + (hasSameText(other) ? 2 : 0)
+                    + (transfer.orderNumbers().equals(other.transfer.orderNumbers()) ? 1 : 0);
+        }
+
+        /// Formats differ in their texts, and a spreadsheet may lack the reference or have the
+        /// payer inside its text.
+        boolean canBe(Compared other) {
+            var mine = transfer.line();
+            var theirs = other.transfer.line();
+            if (differ(mine.bankReference(), theirs.bankReference())
+                    || differ(mine.bookedAt(), theirs.bookedAt())) {
+                return false;
+            }
+            // A transfer to another account keeps its match when a later file frees it. A forged
+            // one must not borrow a colleague's upload from a real transfer of the same payer.
+            if (isOnOtherAccount() || other.isOnOtherAccount()) {
+                return transfer.orderNumbers().equals(other.transfer.orderNumbers());
+            }
+            if (hasSameText(other)) {
+                return true;
+            }
+            if (transfer.orderNumbers().isEmpty() || other.transfer.orderNumbers().isEmpty()) {
+                return payer.standsIn(other.text) || other.payer.standsIn(text);
+            }
+            return transfer.orderNumbers().equals(other.transfer.orderNumbers());
+        }
+
+        private boolean isOnOtherAccount() {
+            return transfer.obstacle() == BankTransfer.Obstacle.OTHER_ACCOUNT;
+        }
+
+        private boolean hasSameText(Compared other) {
+            return transfer.textHash().equals(other.transfer.textHash());
+        }
+
+        private static boolean agree(@Nullable Object one, @Nullable Object other) {
+            return one != null && one.equals(other);
+        }
+
+        private static boolean differ(@Nullable Object one, @Nullable Object other) {
+            return one != null && other != null && !one.equals(other);
+        }
+    }
+}

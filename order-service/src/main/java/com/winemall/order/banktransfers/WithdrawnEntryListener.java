@@ -1,0 +1,39 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.order.orders.OrderBatchListener;
+import com.winemall.order.orders.core.order.MoneyEntry;
+import com.winemall.order.orders.core.rules.OrderBatch;
+import java.util.Objects;
+import org.springframework.stereotype.Component;
+
+/// Opens a transfer again when staff withdraw its entry of money. Other changes of orders cost no
+/// statement.
+@Component
+class WithdrawnEntryListener implements OrderBatchListener {
+
+    private final BankTransferRepository transfers;
+
+    WithdrawnEntryListener(BankTransferRepository transfers) {
+        this.transfers = transfers;
+    }
+
+    @Override
+    public void stored(OrderBatch batch) {
+        var entries =
+                batch.events().stream()
+                        .filter(it ->
+                                it instanceof MoneyRecorded money
+                                        && money.kind() == MoneyRecorded.Kind.WITHDRAWN)
+                        .map(it -> batch.get(it.orderId()).order().offlinePayment())
+                        .flatMap(it -> Objects.requireNonNull(it).entries().stream())
+                        .filter(it -> it.withdrawnAt() != null)
+                        .map(MoneyEntry::id)
+                        .toList();
+        if (!entries.isEmpty()) {
+            transfers.lock();
+            transfers.store(
+                    transfers.withEntries(entries).stream().map(BankTransfer::withdrawn).toList());
+        }
+    }
+}

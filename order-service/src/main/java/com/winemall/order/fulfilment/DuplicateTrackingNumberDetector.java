@@ -1,0 +1,67 @@
+package com.winemall.order.fulfilment;
+
+import com.winemall.order.orders.OrderListRepository;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.order.Order;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Notices a tracking number that belongs to another parcel. That happens when the previous label
+/// is scanned again, or the rows of a file have slipped.
+final class DuplicateTrackingNumberDetector {
+
+    /// Carriers use their numbers again after some months.
+    private static final Duration REMEMBERED_FOR = Duration.ofDays(90);
+
+    private final Map<String, List<Order>> orders = new HashMap<>();
+
+    /// Looks up the orders that were sent under these numbers.
+    DuplicateTrackingNumberDetector(OrderListRepository list, Collection<String> numbers, Instant now) {
+        var plain = numbers.stream().map(TrackingNumbers::plain).collect(Collectors.toSet());
+        for (var order : list.sentUnder(plain, now.minus(REMEMBERED_FOR))) {
+            if (order.handover().shipment() != null) {
+                add(order, order.handover().shipment().trackingNumbers());
+            }
+        }
+    }
+
+    /// Adds numbers that an order is about to get.
+    void add(Order order, List<String> numbers) {
+        numbers.forEach(it ->
+                orders.computeIfAbsent(TrackingNumbers.plain(it), _ -> new ArrayList<>())
+                        .add(order));
+    }
+
+    /// Returns an order that has one of these numbers, and cannot be in the same parcel. The
+    /// numbers that this order has already are not checked again.
+    Optional<Order> otherThan(Order order, List<String> numbers) {
+        var own =
+                order.handover().shipment() == null
+                        ? List.of()
+                        : order.handover().shipment().trackingNumbers();
+        return numbers.stream()
+                .filter(it -> !own.contains(it))
+                .flatMap(it -> orders.getOrDefault(TrackingNumbers.plain(it), List.of()).stream())
+                .filter(other -> !goToOnePlace(order, other))
+                .findFirst();
+    }
+
+    /// Staff may put a customer's orders for the same address into one parcel.
+    private static boolean goToOnePlace(Order one, Order other) {
+        return one.customerId().equals(other.customerId())
+                && Objects.equals(addressOf(one), addressOf(other));
+    }
+
+    private static Fulfilment.@Nullable Address addressOf(Order order) {
+        return order.fulfilment() == null ? null : order.fulfilment().address();
+    }
+}

@@ -1,0 +1,40 @@
+package com.winemall.order.invoices;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/// Tells whether the shop has processor time to spare for documents. The rate at which orders
+/// change shows a release on any instance, from its first entries to its last payments.
+final class LowLoadDetector {
+
+    /// An order that is placed and paid makes about ten changes.
+    private static final long CHANGES_PER_SECOND_MAX = 30;
+
+    private static final Duration SAMPLE = Duration.ofSeconds(1);
+    private static final Duration CALM = Duration.ofSeconds(5);
+
+    /// A crowd that stays for longer is the shop's normal load.
+    private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+
+    private Instant sampledAt = Instant.EPOCH;
+    private long sampledChange;
+    private Instant busySince = Instant.EPOCH;
+    private Instant busyUntil = Instant.EPOCH;
+
+    /// @param lastChange the number of the newest change of any order
+    /// @param isRush whether this instance is answering a crowd, which may not have ordered yet
+    boolean isAt(Instant now, long lastChange, boolean isRush) {
+        boolean isBusy = isRush;
+        var passed = Duration.between(sampledAt, now);
+        if (passed.compareTo(SAMPLE) >= 0) {
+            isBusy |= lastChange - sampledChange > CHANGES_PER_SECOND_MAX * passed.toSeconds();
+            sampledAt = now;
+            sampledChange = lastChange;
+        }
+        if (isBusy) {
+            busySince = now.isBefore(busyUntil) ? busySince : now;
+            busyUntil = now.plus(CALM);
+        }
+        return !now.isBefore(busyUntil) || now.isAfter(busySince.plus(WAIT_MAX));
+    }
+}

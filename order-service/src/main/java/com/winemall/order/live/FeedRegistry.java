@@ -1,0 +1,108 @@
+package com.winemall.order.live;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderChangeListener;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.core.order.Order;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+
+/// The feeds of the gateways that are connected to this instance. A change of a customer who has no
+/// open page costs no query.
+///
+/// A customer is subscribed before the orders are read, and versions tell the gateway which state
+/// is newer, so no change is lost in between.
+@Component
+class FeedRegistry implements OrderChangeListener, SmartLifecycle {
+
+    /// When a page connects, it is also sent the changes of this recent period.
+    static final Duration RECENT = Duration.ofMinutes(5);
+
+    private final Set<Feed> open = new CopyOnWriteArraySet<>();
+    private final Clock clock;
+    private final OrderReader reader;
+
+    FeedRegistry(OrderRepository orders, MeterRegistry meters, Clock clock) {
+        this.clock = clock;
+        this.reader = new OrderReader(orders, meters, clock, this);
+        Gauge.builder(
+                        "winemall.live.subscribers",
+                        () -> open.stream().mapToInt(Feed::subscriberCount).sum())
+                .description("customers whose changes are sent to a gateway")
+                .register(meters);
+    }
+
+    void add(Feed feed) {
+        open.add(feed);
+        feed.start();
+        if (!isRunning()) {
+            feed.close();
+        }
+    }
+
+    void remove(Feed feed) {
+        open.remove(feed);
+        feed.close();
+    }
+
+    /// @param customers the newly subscribed customers
+    void sendCurrentOrders(List<CustomerId> customers) {
+        reader.requestAll(customers);
+    }
+
+    void send(CustomerUpdate update) {
+        of(update.customerId()).forEach(feed -> feed.offer(update));
+    }
+
+    private List<Feed> of(CustomerId customer) {
+        var now = clock.instant();
+        return open.stream().filter(feed -> feed.has(customer, now)).toList();
+    }
+
+    @Override
+    public void changed(Order order) {
+        if (!of(order.customerId()).isEmpty()) {
+            send(CustomerUpdate.of(order));
+        }
+    }
+
+    @Override
+    public void changedElsewhere(OrderId id, CustomerId customer, long version) {
+        if (!of(customer).isEmpty()) {
+            reader.request(id);
+        }
+    }
+
+    /// Closes the feeds. Each gateway then reconnects, gets the current orders, and tells its pages
+    /// to read their waitlist positions and coupons again, which this class cannot read.
+    @Override
+    public void resync() {
+        open.forEach(Feed::close);
+    }
+
+    @Override
+    public void start() {
+        reader.start();
+    }
+
+    /// Closes the feeds, so that the gateways connect to another instance before this one stops
+    /// taking requests.
+    @Override
+    public void stop() {
+        reader.stop();
+        open.forEach(Feed::close);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return reader.isRunning();
+    }
+}

@@ -1,0 +1,72 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.commit.AfterCommit;
+import com.winemall.starter.database.pubsub.ChannelListener;
+import com.winemall.starter.database.pubsub.PostgresPubSub;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/// Tells all instances of this service which orders have changed. Listeners on this instance are
+/// called directly after the commit.
+@Component
+class OrderChangePublisher implements ChannelListener {
+
+    private static final String CHANNEL = "order_changed";
+
+    private final PostgresPubSub notifications;
+    private final List<OrderChangeListener> listeners;
+
+    /// Marks this instance's own notifications.
+    private final String self;
+
+    OrderChangePublisher(
+            PostgresPubSub notifications,
+            List<OrderChangeListener> listeners,
+            IdGenerator ids) {
+        this.notifications = notifications;
+        this.listeners = listeners;
+        this.self = ids.next().toString();
+    }
+
+    /// Announces the changed orders after the current transaction has committed.
+    void announce(Collection<Order> changed) {
+        if (changed.isEmpty()) {
+            return;
+        }
+        List<Order> orders = List.copyOf(changed);
+        notifications.sendAfterCommit(CHANNEL, orders.stream().map(this::notice).toList());
+        AfterCommit.run(() -> listeners.forEach(listener -> orders.forEach(listener::changed)));
+    }
+
+    private String notice(Order order) {
+        return order.id() + " " + order.customerId() + " " + order.version() + " " + self;
+    }
+
+    @Override
+    public String channel() {
+        return CHANNEL;
+    }
+
+    @Override
+    public void received(String notice) {
+        var words = notice.split(" ", -1);
+        if (words[words.length - 1].equals(self)) {
+            return;
+        }
+        var id = new OrderId(UUID.fromString(words[0]));
+        var customer = new CustomerId(UUID.fromString(words[1]));
+        long version = Long.parseLong(words[2]);
+        listeners.forEach(listener -> listener.changedElsewhere(id, customer, version));
+    }
+
+    @Override
+    public void resync() {
+        listeners.forEach(OrderChangeListener::resync);
+    }
+}

@@ -1,0 +1,261 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.topic.Topics;
+import com.winemall.order.orders.core.billing.Adjustment;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.payments.PaymentExtension;
+import com.winemall.order.orders.core.refunds.OrderDispute;
+import com.winemall.order.orders.core.refunds.Withdrawal;
+import com.winemall.order.orders.core.rules.LockedOrder;
+import com.winemall.order.orders.core.rules.OrderBatch;
+import com.winemall.order.orders.core.rules.OrderSettings;
+import com.winemall.order.shop.ShippingStop;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.commit.AfterCommit;
+import com.winemall.starter.messaging.Outgoing;
+import com.winemall.starter.messaging.outbox.Outbox;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.function.SingletonSupplier;
+
+/// The one way to change orders: locks them, lets the rules of an [OrderBatch] decide, and stores
+/// and announces the result. Joins the transaction under way, if there is one.
+@Component
+@Transactional
+public class OrderChangeService {
+
+    private static final Logger log = LoggerFactory.getLogger(OrderChangeService.class);
+
+    private final ShippingStop shippingStop;
+    private final OrderRepository orders;
+    private final OrderChildRepository<PaymentExtension> extensions;
+    private final OrderChildRepository<Adjustment> adjustments;
+    private final RefundRepository refunds;
+    private final OrderChildRepository<OrderDispute> disputes;
+    private final OrderChildRepository<Withdrawal> withdrawals;
+    private final Outbox outbox;
+    private final OrderChangePublisher changes;
+    private final Supplier<List<OrderBatchListener>> listeners;
+    private final Supplier<OrderSettings> settings;
+    private final ShopCalendar calendar;
+    private final SeparationOfDuties duties;
+    private final IdGenerator ids;
+    private final Clock clock;
+
+    OrderChangeService(
+            ShippingStop shippingStop,
+            OrderRepository orders,
+            OrderChildRepository<PaymentExtension> extensions,
+            OrderChildRepository<Adjustment> adjustments,
+            RefundRepository refunds,
+            OrderChildRepository<OrderDispute> disputes,
+            OrderChildRepository<Withdrawal> withdrawals,
+            Outbox outbox,
+            OrderChangePublisher changes,
+            ObjectProvider<OrderBatchListener> listeners,
+            Supplier<OrderSettings> settings,
+            ShopCalendar calendar,
+            SeparationOfDuties duties,
+            IdGenerator ids,
+            Clock clock) {
+        this.shippingStop = shippingStop;
+        this.orders = orders;
+        this.extensions = extensions;
+        this.adjustments = adjustments;
+        this.refunds = refunds;
+        this.disputes = disputes;
+        this.withdrawals = withdrawals;
+        this.outbox = outbox;
+        this.changes = changes;
+        // The listeners are looked up lazily, because some of them depend on this class to change
+        // orders.
+        this.listeners = SingletonSupplier.of(() -> listeners.stream().toList());
+        this.settings = settings;
+        this.calendar = calendar;
+        this.duties = duties;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    public void place(Collection<Order> placed) {
+        changeAll(Set.of(), batch -> placed.forEach(batch::place));
+    }
+
+    /// Changes an order for staff or for the shop itself. [SeparationOfDuties] can refuse the
+    /// request.
+    ///
+    /// @return empty if there is no such order
+    public <R> Optional<R> change(OrderId id, Function<LockedOrder, R> rule) {
+        return change(
+                id,
+                _ -> true,
+                it -> {
+                    duties.requireNotBarredFrom(it.order().customerId());
+                    return rule.apply(it);
+                });
+    }
+
+    /// Changes an order in a call that its customer can make. The rule has to treat a member of
+    /// staff who owns the order as a customer.
+    ///
+    /// @param isAllowed whether the caller may change this order
+    /// @return empty if there is no such order, or the caller may not change it
+    public <R> Optional<R> change(
+            OrderId id, Predicate<Order> isAllowed, Function<LockedOrder, R> rule) {
+        return decide(
+                orders.lock(Set.of(id)),
+                batch -> batch.find(id).filter(it -> isAllowed.test(it.order())).map(rule));
+    }
+
+    /// Unknown ids are left out of the batch.
+    public <R> R changeAndGet(Set<OrderId> ids, Function<OrderBatch, R> rules) {
+        return decide(orders.lock(ids), rules);
+    }
+
+    public void changeAll(Set<OrderId> ids, Consumer<OrderBatch> rules) {
+        changeAndGet(
+                ids,
+                batch -> {
+                    rules.accept(batch);
+                    return batch;
+                });
+    }
+
+    /// Handles the orders that are due. It skips orders that another transaction has locked.
+    ///
+    /// @param resendsDueBy the cut-off time for resends; see [OrderRepository#lockDue]
+    /// @return the orders that were due
+    public List<Order> handleDue(Instant resendsDueBy, int max) {
+        var due = orders.lockDue(clock.instant(), resendsDueBy, max);
+        return decide(
+                due,
+                batch -> {
+                    batch.all().forEach(LockedOrder::handleDue);
+                    return due;
+                });
+    }
+
+    private <R> R decide(List<Order> locked, Function<OrderBatch, R> rules) {
+        var batch = batchOf(locked);
+        var result = rules.apply(batch);
+        batch.finish();
+        store(batch);
+        return result;
+    }
+
+    private OrderBatch batchOf(List<Order> locked) {
+        var sources =
+                new OrderBatch.Sources(
+                        orders::lockPayments,
+                        extensions,
+                        adjustments,
+                        refunds,
+                        disputes,
+                        withdrawals,
+                        orders::lockBoxes,
+                        orders::replacementsOf,
+                        orders::findAll,
+                        calendar::closedDays,
+                        shippingStop::isInForce);
+        return new OrderBatch(clock.instant(), settings.get(), ids::next, locked, sources);
+    }
+
+    private void store(OrderBatch batch) {
+        orders.insert(batch.placedOrders());
+        orders.update(batch.changedOrders(), batch.changedPayments());
+        extensions.store(batch.changedExtensions());
+        adjustments.store(batch.changedAdjustments());
+        refunds.store(batch.changedRefunds());
+        refunds.book(batch.returnedMoney());
+        disputes.store(batch.changedDisputes());
+        withdrawals.store(batch.changedWithdrawals());
+        outbox.add(messages(batch));
+        // This comes before the listeners' slower work, because requests on this instance are
+        // waiting for the announcement.
+        changes.announce(batch.visiblyChangedOrders());
+        listeners.get().forEach(listener -> listener.stored(batch));
+        AfterCommit.run(() -> log(batch));
+    }
+
+    /// Creates the outgoing messages. Their ids are derived from the order, so a repeated message
+    /// has the same id.
+    private static List<Outgoing> messages(OrderBatch batch) {
+        List<Outgoing> messages = new ArrayList<>();
+        for (var event :
+                Stream.concat(batch.events().stream(), batch.updates().stream()).toList()) {
+            var id =
+                    event.orderId()
+                            + "/"
+                            + event.getClass().getSimpleName()
+                            + "/"
+                            + event.version();
+            messages.add(
+                    Outgoing.to(Topics.ORDER_EVENTS, id, event)
+                            .withTraceparent(traceOf(batch, event.orderId())));
+        }
+        for (var command : batch.commands()) {
+            messages.add(
+                    Outgoing.to(Topics.PRODUCT_COMMANDS, command.commandId().value(), command)
+                            .withTraceparent(traceOf(batch, command.orderId())));
+        }
+        return messages;
+    }
+
+    private static @Nullable String traceOf(OrderBatch batch, OrderId id) {
+        return batch.get(id).order().checkout().traceparent();
+    }
+
+    private static void log(OrderBatch batch) {
+        for (var order : batch.placedOrders()) {
+            log.atInfo().addKeyValue("orderId", order.id()).log("order placed");
+        }
+        for (var order : batch.changedOrders()) {
+            if (order.status() != order.statusBefore()) {
+                log.atInfo()
+                        .addKeyValue("orderId", order.id())
+                        .addKeyValue("from", order.statusBefore())
+                        .addKeyValue("to", order.status())
+                        .addKeyValue("reason", order.reason())
+                        .log("order status changed");
+            }
+        }
+        for (var adjustment : batch.changedAdjustments()) {
+            log.atInfo()
+                    .addKeyValue("orderId", adjustment.orderId())
+                    .addKeyValue("adjustmentId", adjustment.id())
+                    .addKeyValue("amount", adjustment.amount())
+                    .addKeyValue("stockSettled", adjustment.isStockSettled())
+                    .log("order reduced");
+        }
+        for (var withdrawal : batch.changedWithdrawals()) {
+            log.atInfo()
+                    .addKeyValue("orderId", withdrawal.orderId())
+                    .addKeyValue("withdrawalId", withdrawal.id())
+                    .addKeyValue("status", withdrawal.status())
+                    .log("withdrawal changed");
+        }
+        for (var dispute : batch.changedDisputes()) {
+            log.atWarn()
+                    .addKeyValue("orderId", dispute.orderId())
+                    .addKeyValue("status", dispute.dispute().status())
+                    .log("dispute changed");
+        }
+    }
+}

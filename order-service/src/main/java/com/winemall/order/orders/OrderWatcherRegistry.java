@@ -1,0 +1,123 @@
+package com.winemall.order.orders;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Component;
+
+/// Requests on this instance that wait for a change of an order.
+@Component
+public class OrderWatcherRegistry implements OrderChangeListener {
+
+    private final OrderRepository orders;
+    private final Map<OrderId, Set<Watch>> watched = new ConcurrentHashMap<>();
+
+    OrderWatcherRegistry(OrderRepository orders) {
+        this.orders = orders;
+    }
+
+    /// Watches for the saga's decision. Call it before the order is placed, so that the decision
+    /// cannot be missed.
+    public Watch watch(OrderId id) {
+        return watch(id, order -> order.status() != OrderStatus.PENDING);
+    }
+
+    /// Watches for a newer version of the order that matches the predicate. Older versions are
+    /// ignored, because their notifications may still arrive.
+    ///
+    /// @param now the order as it is
+    public Watch watch(Order now, Predicate<Order> awaited) {
+        return watch(now.id(), order -> order.version() > now.version() && awaited.test(order));
+    }
+
+    /// Waits for a newer version of the order that matches the predicate. It returns at once if
+    /// such a version is already stored.
+    public void await(Order now, Predicate<Order> awaited, Duration atMost) {
+        try (var watch = watch(now, awaited)) {
+            lookAt(now.id());
+            watch.await(atMost, now);
+        }
+    }
+
+    private Watch watch(OrderId id, Predicate<Order> awaited) {
+        var watch = new Watch(id, awaited);
+        watched.compute(
+                id,
+                (_, others) -> {
+                    Set<Watch> all = others == null ? new HashSet<>() : others;
+                    all.add(watch);
+                    return all;
+                });
+        return watch;
+    }
+
+    @Override
+    public void changed(Order order) {
+        watched.computeIfPresent(
+                order.id(),
+                (_, watches) -> {
+                    watches.forEach(watch -> watch.see(order));
+                    return watches;
+                });
+    }
+
+    @Override
+    public void changedElsewhere(OrderId id, CustomerId customer, long version) {
+        lookAt(id);
+    }
+
+    private void lookAt(OrderId id) {
+        if (watched.containsKey(id)) {
+            orders.find(id).ifPresent(this::changed);
+        }
+    }
+
+    @Override
+    public void resync() {
+        watched.keySet().forEach(this::lookAt);
+    }
+
+    /// One request's watch.
+    public final class Watch implements AutoCloseable {
+
+        private final OrderId id;
+        private final Predicate<Order> awaited;
+        private final CompletableFuture<Order> future = new CompletableFuture<>();
+
+        private Watch(OrderId id, Predicate<Order> awaited) {
+            this.id = id;
+            this.awaited = awaited;
+        }
+
+        private void see(Order order) {
+            if (awaited.test(order)) {
+                future.complete(order);
+            }
+        }
+
+        /// @param otherwise the fallback returned on timeout
+        public Order await(Duration atMost, Order otherwise) {
+            return future.completeOnTimeout(otherwise, atMost.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+
+        @Override
+        public void close() {
+            watched.computeIfPresent(
+                    id,
+                    (_, watches) -> {
+                        watches.remove(this);
+                        return watches.isEmpty() ? null : watches;
+                    });
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.PlaceOrder;
+import com.winemall.order.orders.PlaceOrderHandler;
+import com.winemall.order.orders.core.order.Checkout;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.rules.OrderSettings;
+import com.winemall.order.shop.DataLossGate;
+import com.winemall.order.shop.TermsVersionResolver;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.messaging.MessageTracing;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.idempotency.IdempotencyService;
+import jakarta.servlet.http.HttpServletRequest;
+import java.time.Clock;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/// Turns the body of a request into an order and places it, for a customer or for staff.
+@Component
+class NewOrderService {
+
+    private final TermsVersionResolver termsVersions;
+    private final PlaceOrderHandler placing;
+    private final IdempotencyService idempotency;
+    private final DataLossGate dataLossGate;
+    private final MessageTracing tracing;
+    private final Supplier<OrderSettings> settings;
+
+    private final IdGenerator ids;
+    private final Clock clock;
+
+    NewOrderService(
+            TermsVersionResolver termsVersions,
+            PlaceOrderHandler placing,
+            IdempotencyService idempotency,
+            DataLossGate dataLossGate,
+            MessageTracing tracing,
+            Supplier<OrderSettings> settings,
+            IdGenerator ids,
+            Clock clock) {
+        this.termsVersions = termsVersions;
+        this.placing = placing;
+        this.idempotency = idempotency;
+        this.dataLossGate = dataLossGate;
+        this.tracing = tracing;
+        this.settings = settings;
+
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// @param placedBy the staff member, or null if the customer places the order
+    /// @throws ProblemException if the shop does not offer its fulfilment, or has no such terms
+    Order of(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
+        // The customer of an order by staff accepts the terms when paying.
+        var terms = placedBy == null ? termsVersions.resolve(body.termsVersion()) : null;
+        var coupon = body.couponCode() == null ? null : new CouponCode(body.couponCode());
+        var current = settings.get();
+        var wanted = body.fulfilment();
+        return Order.placed(
+                new OrderId(ids.next()),
+                customer,
+                body.lines().stream().map(NewOrder.Line::item).toList(),
+                Objects.requireNonNullElse(body.whenOutOfStock(), WhenOutOfStock.CANCEL),
+                new Checkout(
+                        coupon, terms, body.confirmedAge(), tracing.sampledTraceparent(), placedBy),
+                wanted == null
+                        ? null
+                        : wanted.resolve(
+                                current.fulfilment(), current.law().country(), "fulfilment."),
+                current.times(),
+                clock.instant());
+    }
+
+    /// Places the order, unless a request with the same idempotency key has placed one.
+    ///
+    /// @param accepted the answer to store for a repeated request
+    /// @return the stored answer if this is a repeated request; null if the order was placed
+    /// @throws ProblemException if the order is refused
+    @Nullable ResponseEntity<?> placeOnce(
+            Caller caller,
+            HttpServletRequest request,
+            NewOrder body,
+            Order order,
+            ResponseEntity<OrderView> accepted) {
+        dataLossGate.requireSelling();
+        if (body.couponCode() != null) {
+            dataLossGate.requireCoupons();
+        }
+        var key = idempotency.keyOf(caller, request);
+        var answer =
+                key == null
+                        ? null
+                        : idempotency.stored(key, idempotency.fingerprint(request, body), accepted);
+        return switch (placing.handle(new PlaceOrder(order, answer))) {
+            case PlaceOrder.Outcome.Placed _ -> null;
+            case PlaceOrder.Outcome.Repeated(var earlier) ->
+                    idempotency.replay(earlier, idempotency.fingerprint(request, body));
+            case PlaceOrder.Outcome.Refusal refusal -> throw OrderProblem.of(refusal);
+        };
+    }
+}

@@ -1,0 +1,11 @@
+package com.winemall.order.payments;
+
+import com.winemall.contracts.OrderId;
+
+/// The refunds of payments.
+public interface RefundTrigger {
+
+    /// Makes the order's refunds due for a check at the provider, because its payment has changed.
+    /// A refund that is waiting for a retry after a refusal keeps its delay.
+    void lookNow(OrderId order);
+}

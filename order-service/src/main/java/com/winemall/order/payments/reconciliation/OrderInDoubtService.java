@@ -1,0 +1,63 @@
+package com.winemall.order.payments.reconciliation;
+
+import com.winemall.audit.order.Doubts;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.payments.RefundTrigger;
+import com.winemall.order.shop.ShippingStop;
+import java.util.HashSet;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Keeps the orders on hold that differ from the provider's ledger, or that the audit names.
+@Component
+@Transactional
+class OrderInDoubtService {
+
+    private final ShippingStop shippingStop;
+    private final OrderRepository orders;
+    private final OrderChangeService batches;
+    private final PaymentDifferenceRepository differences;
+    private final RefundTrigger refunds;
+
+    OrderInDoubtService(
+            ShippingStop shippingStop,
+            OrderRepository orders,
+            OrderChangeService batches,
+            PaymentDifferenceRepository differences,
+            RefundTrigger refunds) {
+        this.shippingStop = shippingStop;
+        this.orders = orders;
+        this.batches = batches;
+        this.differences = differences;
+        this.refunds = refunds;
+    }
+
+    /// Does not wait for the audit, so it also protects a shop whose order-orchestrator is down.
+    public void holdThoseThatDiffer() {
+        batches.changeAll(
+                differences.open(),
+                batch -> batch.all().forEach(it -> it.holds().setInDoubt(true)));
+    }
+
+    /// Applies the state of the audit. All other orders are released, and their refunds go on. The
+    /// holds begin in the same commit in which the stop after a data loss ends. Orders that do not
+    /// exist are ignored.
+    public void replace(Doubts doubts) {
+        shippingStop.recordAudit(doubts.audited());
+        differences.setAcknowledged(doubts.accepted());
+        Set<OrderId> held = new HashSet<>(doubts.held());
+        held.addAll(differences.open());
+        Set<OrderId> concerned = new HashSet<>(orders.inDoubt());
+        concerned.addAll(held);
+        batches.changeAll(
+                concerned,
+                batch ->
+                        batch.all()
+                                .forEach(it ->
+                                        it.holds().setInDoubt(held.contains(it.order().id()))));
+        concerned.stream().filter(it -> !held.contains(it)).forEach(refunds::lookNow);
+    }
+}

@@ -1,0 +1,144 @@
+package com.winemall.order.payments.stripe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.stripe.exception.SignatureVerificationException;
+import com.stripe.net.Webhook;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentProvider.About;
+import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
+import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
+import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.Notice;
+import com.winemall.order.orders.core.provider.PaymentToken;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Reads Stripe's events, from webhooks and from its list of events. Their format depends on the
+/// API version of the Stripe account, so only fields that all versions have are read.
+final class StripeEventParser {
+
+    /// The metadata key of the order's id. This service sets it on PaymentIntents and refunds, and
+    /// Stripe copies it to the charge.
+    static final String ORDER = "order_id";
+
+    private static final String AUTHORIZED = "payment_intent.amount_capturable_updated";
+
+    static final List<String> MONEY_MOVED =
+            List.of(
+                    AUTHORIZED,
+                    "payment_intent.succeeded",
+                    "payment_intent.canceled",
+                    "charge.refunded");
+
+    private static final long TOLERANCE_SECONDS = 300;
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private StripeEventParser() {}
+
+    /// @param aboutIntent the order lookup by PaymentIntent ID, needed because disputes carry no
+    ///   order ID
+    static Notice read(
+            Map<String, String> headers,
+            byte[] body,
+            String secret,
+            Clock clock,
+            Function<String, Notice> aboutIntent) {
+        try {
+            var text = new String(body, UTF_8);
+            var signature = headers.getOrDefault("stripe-signature", "");
+            Webhook.Signature.verifyHeader(text, signature, secret, TOLERANCE_SECONDS, clock);
+            var event = JSON.readTree(text);
+            var object = event.path("data").path("object");
+            if (object.path("object").asString("").equals("dispute")) {
+                return object.path("payment_intent")
+                        .asStringOpt()
+                        .filter(id -> !id.isEmpty())
+                        .map(aboutIntent)
+                        .orElseGet(Irrelevant::new);
+            }
+            // The customer may have approved the payment at the bank's page and never return to the
+            // shop, so the webhook confirms it.
+            var approved =
+                    event.path("type").asString("").equals(AUTHORIZED)
+                            ? new PaymentToken(object.path("id").asString(""))
+                            : null;
+            return orderId(object)
+                    .<Notice>map(order -> new About(order, approved))
+                    .orElseGet(Irrelevant::new);
+        } catch (SignatureVerificationException _) {
+            return new BadSignature();
+        } catch (JacksonException _) {
+            return new Irrelevant();
+        }
+    }
+
+    /// @param object a PaymentIntent or a charge
+    /// @return empty if the object does not belong to an order of this shop, or its status is
+    ///   undecided
+    static Optional<LedgerEntry> entry(String object) {
+        var json = JSON.readTree(object);
+        var money =
+                isCharge(json)
+                        ? Optional.of(
+                                json.path("refunded").asBoolean() ? Money.RETURNED : Money.CAPTURED)
+                        : money(json.path("status").asString(""));
+        return orderId(json).flatMap(order -> money.map(it -> entry(order, it, json)));
+    }
+
+    private static LedgerEntry entry(OrderId order, Money money, JsonNode object) {
+        var currency = object.path("currency").asString();
+        return new LedgerEntry(
+                order,
+                money,
+                StripeAmounts.fromStripe(object.path("amount").asLong(), currency),
+                StripeAmounts.fromStripe(object.path("amount_refunded").asLong(0), currency),
+                mode(currency, object.path("livemode").asBoolean()),
+                object.path(isCharge(object) ? "payment_intent" : "id").asStringOpt().orElse(null));
+    }
+
+    private static boolean isCharge(JsonNode object) {
+        return object.path("object").asString("").equals("charge");
+    }
+
+    static PaymentMode mode(String currency, boolean isLive) {
+        return new PaymentMode(currency.toUpperCase(Locale.ROOT), !isLive);
+    }
+
+    /// @param status the PaymentIntent status
+    /// @return empty if it is not decided yet
+    static Optional<Money> money(String status) {
+        return switch (status) {
+            case "requires_payment_method", "requires_confirmation", "requires_action" ->
+                    Optional.of(Money.NONE);
+            case "requires_capture" -> Optional.of(Money.AUTHORIZED);
+            case "succeeded" -> Optional.of(Money.CAPTURED);
+            case "canceled" -> Optional.of(Money.RETURNED);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<OrderId> orderId(JsonNode object) {
+        return orderId(object.path("metadata").path(ORDER).asString(""));
+    }
+
+    /// Returns empty if the text is not an order id. The Stripe account may also take payments that
+    /// are not from this shop.
+    static Optional<OrderId> orderId(String noted) {
+        try {
+            return Optional.of(new OrderId(UUID.fromString(noted)));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

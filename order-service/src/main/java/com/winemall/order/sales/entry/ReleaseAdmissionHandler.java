@@ -1,0 +1,304 @@
+package com.winemall.order.sales.entry;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.EntryDecided;
+import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
+import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
+import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.ItemKey;
+import com.winemall.firstcome.pool.PoolOwner;
+import com.winemall.firstcome.pool.WaitlistPosition;
+import com.winemall.order.live.CustomerUpdate;
+import com.winemall.order.live.Frame;
+import com.winemall.order.live.LiveBroadcast;
+import com.winemall.order.orders.BuyerRepository;
+import com.winemall.order.orders.OrderRecoveryService;
+import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderOrigin;
+import com.winemall.order.orders.core.order.OrderTimes;
+import com.winemall.order.sales.SaleCache;
+import com.winemall.order.sales.SaleChangeService;
+import com.winemall.order.sales.SaleRepository;
+import com.winemall.order.sales.core.sale.Sale;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Messages;
+import com.winemall.starter.database.commit.AfterCommit;
+import com.winemall.starter.messaging.outbox.Outbox;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/// Places an order for each admission to a release, in the transaction that stores the admission.
+@Component
+class ReleaseAdmissionHandler implements PoolOwner {
+
+    private static final Logger log = LoggerFactory.getLogger(ReleaseAdmissionHandler.class);
+
+    private static final Messages TEXTS = Messages.named("orders");
+
+    private final CurrentSettings shop;
+    private final SaleCache cache;
+    private final SaleRepository sales;
+    private final ObjectProvider<SaleChangeService> changes;
+    private final BuyerRepository buyers;
+    private final OrderChangeService orders;
+    private final OrderRecoveryService lostOrders;
+    private final EntryHistoryRepository history;
+    private final EntryHistoryWriter historyWriter;
+    private final LiveBroadcast broadcast;
+    private final Outbox outbox;
+
+    private final Clock clock;
+
+    ReleaseAdmissionHandler(
+            CurrentSettings shop,
+            SaleCache cache,
+            SaleRepository sales,
+            ObjectProvider<SaleChangeService> changes,
+            BuyerRepository buyers,
+            OrderChangeService orders,
+            OrderRecoveryService lostOrders,
+            EntryHistoryRepository history,
+            EntryHistoryWriter historyWriter,
+            LiveBroadcast broadcast,
+            Outbox outbox,
+            Clock clock) {
+        this.shop = shop;
+        this.cache = cache;
+        this.sales = sales;
+        // SaleChangeService is looked up lazily, because it depends on the pools, which depend on this
+        // class.
+        this.changes = changes;
+        this.buyers = buyers;
+        this.orders = orders;
+        this.lostOrders = lostOrders;
+        this.history = history;
+        this.historyWriter = historyWriter;
+        this.broadcast = broadcast;
+        this.outbox = outbox;
+
+        this.clock = clock;
+    }
+
+    /// Refuses customers who have deleted their accounts, for example while they were in a lottery.
+    @Override
+    public Map<Admission, String> admitted(List<Admission> all) {
+        var former = buyers.whoLeft(all.stream().map(it -> new CustomerId(it.person())).toList());
+        Map<Admission, String> refused =
+                all.stream()
+                        .filter(it -> former.contains(new CustomerId(it.person())))
+                        .collect(Collectors.toMap(it -> it, _ -> "FORMER_CUSTOMER"));
+        var admissions = all.stream().filter(it -> !refused.containsKey(it)).toList();
+        var now = clock.instant();
+        var byOrder = Admission.byReference(admissions);
+        orders.place(byOrder.stream().map(lines -> order(lines, now)).toList());
+        history.add(byOrder.stream().map(lines -> admission(lines.getFirst(), now)).toList());
+        // Only customers from the waitlist are notified. The others were admitted at once, and got
+        // the result in the HTTP response.
+        var served = admissions.stream().filter(Admission::fromWaitlist).toList();
+        tell(served, "ADMITTED", now);
+        return refused;
+    }
+
+    private Order order(List<Admission> lines, Instant now) {
+        var admission = lines.getFirst();
+        var release = releaseOf(admission.itemKey());
+        var terms =
+                admission.fromWaitlist()
+                        ? release.terms(OrderOrigin.WAITLIST, WhenOutOfStock.BACKORDER)
+                        : release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL);
+        return Order.ofSale(
+                new OrderId(admission.reference()),
+                new CustomerId(admission.person()),
+                lines.stream().map(it -> releaseOf(it.itemKey()).line(it.quantity())).toList(),
+                terms,
+                OrderTimes.STANDARD,
+                now);
+    }
+
+    private static EntryDecided admission(Admission admission, Instant now) {
+        return new EntryDecided(
+                new SaleId(admission.poolId()),
+                new CustomerId(admission.person()),
+                EntryOutcome.ADMITTED.name(),
+                new OrderId(admission.reference()),
+                admission.number(),
+                now);
+    }
+
+    private void recordWaiting(WaitlistPosition place, Instant now) {
+        historyWriter.add(
+                new SaleId(place.poolId()),
+                new CustomerId(place.person()),
+                EntryOutcome.WAITING,
+                now);
+    }
+
+    /// A winner gets the lost order back as a cancelled one, and so a mail. If it was paid, the
+    /// comparison with the provider's ledger finds the money.
+    @Override
+    public void lost(List<Admission> admissions) {
+        for (var lines : Admission.byReference(admissions)) {
+            var admission = lines.getFirst();
+            lostOrders.cancel(
+                    new OrderId(admission.reference()),
+                    new CustomerId(admission.person()),
+                    lines.stream()
+                            .map(it ->
+                                    new OrderLine(
+                                            releaseOf(it.itemKey()).plan().productId(),
+                                            it.quantity()))
+                            .toList(),
+                    null,
+                    TEXTS.forUnknownReader(shop.get(), "release.placeLost"));
+        }
+    }
+
+    /// A customer who joins several waitlists at once gets one mail, about the best position.
+    @Override
+    public void joined(List<WaitlistPosition> people) {
+        var now = clock.instant();
+        var best =
+                people.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        it -> List.of(it.poolId(), it.person()),
+                                        it -> it,
+                                        BinaryOperator.minBy(
+                                                Comparator.comparingLong(
+                                                        WaitlistPosition::position)),
+                                        LinkedHashMap::new));
+        AfterCommit.run(() -> best.values().forEach(it -> recordWaiting(it, now)));
+        outbox.addAfterRush(
+                best.values().stream()
+                        .map(it ->
+                                SaleChangeService.outgoing(
+                                        new WaitlistJoined(
+                                                new SaleId(it.poolId()),
+                                                new CustomerId(it.person()),
+                                                it.ticket(),
+                                                releaseOf(it.itemKey()).plan().name(),
+                                                it.position(),
+                                                now,
+                                                releaseOf(it.itemKey()).wine())))
+                        .toList());
+    }
+
+    @Override
+    public void unserved(List<Admission> admissions) {
+        var now = clock.instant();
+        // The customers of a cancelled release get a mail about the cancellation instead. The
+        // release is read from the database, because the cache may not know of the cancellation
+        // yet.
+        var cancelled =
+                admissions.stream()
+                        .map(Admission::itemKey)
+                        .distinct()
+                        .filter(it ->
+                                sales.findOffer(new SaleId(it.poolId()))
+                                                .orElseThrow()
+                                                .itemAt(it.item())
+                                                .cancellation()
+                                        != null)
+                        .collect(Collectors.toSet());
+        var byCustomer =
+                admissions.stream()
+                        .filter(it -> !cancelled.contains(it.itemKey()))
+                        .collect(
+                                Collectors.groupingBy(
+                                        it -> List.of(it.poolId(), it.person()),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        outbox.add(
+                byCustomer.values().stream()
+                        .map(places -> SaleChangeService.outgoing(closed(places, now)))
+                        .toList());
+        left(admissions);
+    }
+
+    /// One mail covers all waitlists that end together, and then names no wine.
+    private WaitlistClosed closed(List<Admission> places, Instant now) {
+        var first = places.getFirst();
+        var release = releaseOf(first.itemKey());
+        return new WaitlistClosed(
+                new SaleId(first.poolId()),
+                new CustomerId(first.person()),
+                first.ticket(),
+                release.plan().name(),
+                now,
+                places.size() == 1 ? release.wine() : null);
+    }
+
+    private Sale releaseOf(ItemKey item) {
+        return cache.findOffer(new SaleId(item.poolId())).orElseThrow().itemAt(item.item());
+    }
+
+    @Override
+    public void left(List<Admission> admissions) {
+        tell(
+                admissions.stream().filter(it -> hasOneWine(it.poolId())).toList(),
+                "LEFT",
+                clock.instant());
+    }
+
+    @Override
+    public void moved(List<WaitlistPosition> head, Instant at) {
+        broadcast.announce(
+                head.stream()
+                        .filter(it -> hasOneWine(it.poolId()))
+                        .map(it -> update(it.poolId(), it.person(), "WAITING", it.position(), at))
+                        .toList());
+    }
+
+    /// A frame names no wine, so the page of several wines asks for its positions instead.
+    private boolean hasOneWine(UUID poolId) {
+        return cache.findOffer(new SaleId(poolId)).filter(it -> it.items().size() == 1).isPresent();
+    }
+
+    private void tell(List<Admission> admissions, String status, Instant now) {
+        broadcast.announce(
+                admissions.stream()
+                        .map(it -> update(it.poolId(), it.person(), status, null, now))
+                        .toList());
+    }
+
+    private static CustomerUpdate update(
+            UUID poolId, UUID person, String status, @Nullable Long position, Instant now) {
+        return new CustomerUpdate(
+                new CustomerId(person),
+                ChronoUnit.MICROS.between(Instant.EPOCH, now),
+                new Frame(Frame.Kind.QUEUE, poolId, status, null, position, now));
+    }
+
+    @Override
+    public void settling(UUID poolId) {
+        changes.getObject().beforeSettling(new SaleId(poolId));
+    }
+
+    @Override
+    public void settled(UUID itemId, long withdrawn) {
+        var id = new SaleId(itemId);
+        changes.getObject().admissionsStored(id);
+        log.atInfo()
+                .addKeyValue("saleId", id)
+                .addKeyValue("withdrawn", withdrawn)
+                .log("all admissions stored");
+    }
+}

@@ -1,0 +1,170 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.firstcome.batches.EntryApi.Decision;
+import com.winemall.order.sales.SaleChangeService;
+import com.winemall.order.sales.SaleRepository;
+import com.winemall.order.sales.core.allocation.AllocationLogEntry;
+import com.winemall.order.sales.core.allocation.AllocationOrder;
+import com.winemall.order.sales.core.sale.Offer;
+import com.winemall.order.sales.core.sale.Sale;
+import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.shares.AllocationBalances;
+import com.winemall.order.sales.core.shares.AllocationOrderResult;
+import com.winemall.order.sales.core.shares.LockedShare;
+import com.winemall.order.sales.entry.EnterSale;
+import com.winemall.order.sales.entry.TakeSharesHandler;
+import com.winemall.order.sales.web.EntryView.EntryItem;
+import com.winemall.starter.security.age.AgeCheck;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import java.net.URI;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/// A customer's requests to an allocation. Each locks only the customer's own share.
+@Component
+class AllocationActionHandler implements CustomerActionHandler {
+
+    private final TakeSharesHandler taking;
+    private final SaleChangeService changes;
+    private final SaleRepository sales;
+    private final SaleViewAssembler views;
+    private final AgeCheck age;
+    private final Clock clock;
+
+    AllocationActionHandler(
+            TakeSharesHandler taking,
+            SaleChangeService changes,
+            SaleRepository sales,
+            SaleViewAssembler views,
+            AgeCheck age,
+            Clock clock) {
+        this.taking = taking;
+        this.changes = changes;
+        this.sales = sales;
+        this.views = views;
+        this.age = age;
+        this.clock = clock;
+    }
+
+    /// Takes units of the customers' shares.
+    List<Decision> enter(List<EnterSale> entries) {
+        var placings = taking.handleAll(entries);
+        return IntStream.range(0, entries.size())
+                .<Decision>mapToObj(
+                        i -> new Decision.Answer(() -> answer(entries.get(i), placings.get(i))))
+                .toList();
+    }
+
+    private ResponseEntity<EntryView> answer(EnterSale entry, AllocationOrderResult placing) {
+        var draw = views.placed(entry.sale(), placing);
+        var items =
+                entry.offer().items().stream()
+                        .filter(it -> entry.quantityOf(it) > 0)
+                        .map(it ->
+                                EntryItem.of(
+                                        it.plan().productId(),
+                                        entry.quantityOf(it),
+                                        draw.orderId()))
+                        .toList();
+        return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
+                .body(EntryView.of(draw).with(items, null));
+    }
+
+    /// Returns the customer's last order that has not ended, and the last one of each wine.
+    @Override
+    public EntryView entryOf(Sale allocation, Caller caller) {
+        List<AllocationOrder> draws = new ArrayList<>();
+        List<EntryItem> items = new ArrayList<>();
+        for (var item : offerOf(allocation).items()) {
+            holdings(item, caller.id())
+                    .last(caller.id(), it -> it.isLive() && it.quantity() > 0)
+                    .ifPresent(draw -> {
+                        draws.add(draw);
+                        items.add(
+                                EntryItem.of(
+                                        item.plan().productId(), draw.quantity(), draw.orderId()));
+                    });
+        }
+        return draws.stream()
+                .max(Comparator.comparing(it -> it.orderId().value()))
+                .map(last -> EntryView.of(last).with(items, null))
+                .orElseThrow(() ->
+                        new ProblemException(
+                                SaleProblem.ENTRY_NOT_FOUND,
+                                "You have no order of this allocation"));
+    }
+
+    /// Declines the share.
+    @Override
+    public void leave(Sale allocation, Caller caller) {
+        decide(allocation, caller, LockedShare::decline);
+    }
+
+    @Override
+    public void leaveItem(Sale item, Caller caller) {
+        decide(item, caller, share -> share.declineItem(item.id()));
+    }
+
+    @Override
+    public OwnRequest requestOf(Sale allocation, Caller caller) {
+        var own = holdings(allocation, caller.id());
+        var share = own.shareOf(caller.id());
+        var granted = own.last(caller.id(), it -> it.action() == AllocationLogEntry.Action.GRANTED);
+        return new OwnRequest(
+                share == null ? 0 : share.requested(),
+                granted.isEmpty()
+                        ? null
+                        : own.ordered(caller.id(), AllocationLogEntry.Action.GRANTED),
+                granted.map(AllocationOrder::orderId).orElse(null));
+    }
+
+    /// An allocation request becomes an order without another request, so the customer has to pass
+    /// the same checks as for ordering.
+    @Override
+    public void request(Sale allocation, Caller caller, int quantity) {
+        caller.requireConfirmedEmail();
+        age.requireForOrdering(caller.adult(), "Identify yourself, then refresh your access token");
+        decide(allocation, caller, share -> share.request(allocation.id(), quantity));
+    }
+
+    @Override
+    public void withdrawRequest(Sale allocation, Caller caller) {
+        decide(allocation, caller, share -> share.request(allocation.id(), 0));
+    }
+
+    private void decide(
+            Sale allocation, Caller caller, Function<LockedShare, Optional<SaleRefusal>> rule) {
+        var refusal = change(allocation, caller.id(), rule);
+        if (refusal.isPresent()) {
+            throw views.problem(allocation, refusal.get());
+        }
+    }
+
+    /// Applies a rule to the caller's share. Customers who have neither a share nor an order are
+    /// refused before any lock is taken, so that they cannot make staff or the timer wait.
+    private <R> R change(Sale allocation, CustomerId customer, Function<LockedShare, R> rule) {
+        var offer = offerOf(allocation);
+        if (offer.items().stream().noneMatch(it -> holdings(it, customer).include(customer))) {
+            throw views.problem(allocation, offer.refusalWithoutShare(clock.instant()));
+        }
+        return changes.changeShare(offer.id(), customer, rule)
+                .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
+    }
+
+    private Offer offerOf(Sale item) {
+        return sales.findOffer(item.item().offerId()).orElseThrow();
+    }
+
+    private AllocationBalances holdings(Sale allocation, CustomerId customer) {
+        return sales.recordsOf(allocation.id()).holdingsOf(customer);
+    }
+}

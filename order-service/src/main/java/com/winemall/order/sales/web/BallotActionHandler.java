@@ -1,0 +1,166 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.firstcome.batches.EntryApi.Decision;
+import com.winemall.order.sales.BallotReceiptSigner;
+import com.winemall.order.sales.BallotRepository;
+import com.winemall.order.sales.core.ballot.Ballot;
+import com.winemall.order.sales.core.ballot.BallotEntry;
+import com.winemall.order.sales.core.ballot.BallotLot;
+import com.winemall.order.sales.core.sale.BallotTerms;
+import com.winemall.order.sales.core.sale.Offer;
+import com.winemall.order.sales.core.sale.Sale;
+import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.entry.EnterBallotHandler;
+import com.winemall.order.sales.entry.EnterSale;
+import com.winemall.order.sales.web.EntryView.EntryItem;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Component;
+
+/// A customer's requests to a ballot.
+@Component
+class BallotActionHandler implements CustomerActionHandler {
+
+    private final EnterBallotHandler entering;
+    private final BallotRepository ballots;
+    private final SaleFinder known;
+    private final SaleViewAssembler views;
+    private final BallotReceiptSigner receipts;
+
+    BallotActionHandler(
+            EnterBallotHandler entering,
+            BallotRepository ballots,
+            SaleFinder known,
+            SaleViewAssembler views,
+            BallotReceiptSigner receipts) {
+        this.entering = entering;
+        this.ballots = ballots;
+        this.known = known;
+        this.views = views;
+        this.receipts = receipts;
+    }
+
+    List<Decision> enter(List<EnterSale> entries) {
+        var refusals = entering.handleAll(entries);
+        return IntStream.range(0, entries.size())
+                .<Decision>mapToObj(i ->
+                        new Decision.Answer(() -> {
+                            var request = entries.get(i);
+                            refusals.get(i).ifPresent(why -> refuse(request.sale(), why));
+                            return ResponseEntity.accepted()
+                                    .body(
+                                            view(
+                                                    request.offer(),
+                                                    EnterBallotHandler.entryOf(request),
+                                                    Ballot.NEW));
+                        }))
+                .toList();
+    }
+
+    @Override
+    public EntryView entryOf(Sale ballot, Caller caller) {
+        return view(
+                known.offer(ballot.id().value()),
+                stored(ballot, caller.id()),
+                ballots.recordsOf(ballot.id()).progress());
+    }
+
+    String receiptOf(Sale ballot, Caller caller) {
+        return receipts.ofEntry(known.offer(ballot.id().value()), stored(ballot, caller.id()));
+    }
+
+    /// @throws ProblemException if the customer has no entry
+    BallotEntry stored(Sale ballot, CustomerId customer) {
+        return ballots.entryOf(ballot.id(), customer)
+                .orElseThrow(() ->
+                        new ProblemException(
+                                SaleProblem.ENTRY_NOT_FOUND,
+                                "The entry does not exist, or was withdrawn"));
+    }
+
+    private EntryView view(Offer offer, BallotEntry entry, Ballot progress) {
+        List<BallotLot> lots =
+                progress.hasBeenDrawn()
+                        ? ballots.lotsOf(offer.id(), entry.customerId())
+                        : List.of();
+        var items =
+                IntStream.range(0, entry.units().size())
+                        .filter(i -> entry.units().get(i) > 0)
+                        .mapToObj(i -> item(offer.items().get(i), entry.units().get(i), lots))
+                        .toList();
+        var newest =
+                lots.stream()
+                        .flatMap(it -> Stream.ofNullable(it.orderId()))
+                        .max(Comparator.comparing(OrderId::value));
+        var withoutOrder =
+                progress.hasBeenDrawn() ? EntryView.Outcome.WAITING : EntryView.Outcome.IN_LOTTERY;
+        return EntryView.inBallot(
+                newest.isPresent() ? EntryView.Outcome.ADMITTED : withoutOrder,
+                newest.orElse(null),
+                entry,
+                items,
+                BallotTerms.of(offer).drawAt(),
+                receipts.ofEntry(offer, entry));
+    }
+
+    private static EntryItem item(Sale item, int units, List<BallotLot> lots) {
+        var wine = item.plan().productId();
+        return lots.stream()
+                .filter(it -> it.itemId().equals(item.id()))
+                .map(it ->
+                        new EntryItem(
+                                wine,
+                                units,
+                                null,
+                                it.place(),
+                                it.orderId() == null ? 0 : it.granted(),
+                                it.lost(item) == 0 ? null : Integer.valueOf(it.lost(item)),
+                                it.orderId()))
+                .findAny()
+                .orElseGet(() -> EntryItem.of(wine, units, null));
+    }
+
+    @Override
+    public void leave(Sale ballot, Caller caller) {
+        entering.withdraw(ballot.id(), caller.id()).ifPresent(why -> refuse(ballot, why));
+    }
+
+    @Override
+    public OwnRequest requestOf(Sale ballot, Caller caller) {
+        return OwnRequest.NONE;
+    }
+
+    @Override
+    public void request(Sale ballot, Caller caller, int quantity) {
+        refuse(ballot, new SaleRefusal.WrongStatus("A ballot takes no requests"));
+    }
+
+    @Override
+    public void withdrawRequest(Sale ballot, Caller caller) {
+        request(ballot, caller, 0);
+    }
+
+    void refuse(Sale ballot, SaleRefusal why) {
+        throw switch (why) {
+            case SaleRefusal.NotOpen(var startsAt) ->
+                    new ProblemException(
+                            SaleProblem.EVENT_NOT_OPEN,
+                            "The ballot takes no entries for one of these wines yet",
+                            Map.of("startsAt", startsAt));
+            case SaleRefusal.Ended _ ->
+                    new ProblemException(
+                            SaleProblem.EVENT_CLOSED,
+                            "The time for entries has ended, or one of these wines was cancelled");
+            case SaleRefusal.NoShare _ -> SaleEntryHandler.ineligible();
+            default -> views.problem(ballot, why);
+        };
+    }
+}

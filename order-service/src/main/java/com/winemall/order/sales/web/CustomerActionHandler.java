@@ -1,0 +1,44 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.sales.core.sale.Sale;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/// What a customer can ask of one sale. A release answers through its pool, an allocation through
+/// its list, and a ballot through its entries. All methods throw a [ProblemException] if the
+/// request is refused.
+interface CustomerActionHandler {
+
+    EntryView entryOf(Sale sale, Caller caller);
+
+    void leave(Sale sale, Caller caller);
+
+    /// Gives up one wine of an offer, and keeps the others.
+    default void leaveItem(Sale item, Caller caller) {
+        throw ProblemException.invalid("productId", "must be absent for this kind of event");
+    }
+
+    OwnRequest requestOf(Sale sale, Caller caller);
+
+    void request(Sale sale, Caller caller, int quantity);
+
+    void withdrawRequest(Sale sale, Caller caller);
+
+    /// The current customer's allocation request.
+    ///
+    /// @param quantity the number of units requested; 0 if there is no request
+    /// @param granted the number of units granted, if any
+    /// @param orderId the ID of the most recent order placed for the request
+    @Schema(name = "OwnWish")
+    record OwnRequest(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {
+
+        static final OwnRequest NONE = pending(0);
+
+        static OwnRequest pending(int quantity) {
+            return new OwnRequest(quantity, null, null);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.AdmissionStatus;
+import com.winemall.firstcome.pool.LeaveResult;
+import com.winemall.order.sales.AllocationRequestRepository;
+import com.winemall.order.sales.core.allocation.AllocationRequest;
+import com.winemall.order.sales.core.sale.Sale;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import java.time.Clock;
+import org.springframework.stereotype.Component;
+
+/// A customer's requests to a release, other than the entry itself.
+@Component
+class ReleaseActionHandler implements CustomerActionHandler {
+
+    private final AdmissionService admissions;
+    private final EntryResponseMapper answers;
+    private final SaleFinder known;
+    private final AllocationRequestRepository requests;
+    private final IdGenerator ids;
+    private final Clock clock;
+
+    ReleaseActionHandler(
+            AdmissionService admissions,
+            EntryResponseMapper answers,
+            SaleFinder known,
+            AllocationRequestRepository requests,
+            IdGenerator ids,
+            Clock clock) {
+
+        this.admissions = admissions;
+        this.answers = answers;
+        this.known = known;
+        this.requests = requests;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    @Override
+    public EntryView entryOf(Sale release, Caller caller) {
+        var offer = known.offer(release.id().value());
+        return switch (admissions.status(release.id().value(), caller.id().value())) {
+            case AdmissionResult.Admitted it -> answers.admitted(offer, it);
+
+            case AdmissionResult.Waiting it -> answers.waiting(offer, it);
+            case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) ->
+                    EntryView.queued(position, ticket, wait);
+            case AdmissionResult.InLottery(var lot) -> answers.inLottery(offer, lot);
+            case AdmissionStatus.NotEntered _ ->
+                    throw new ProblemException(
+                            SaleProblem.ENTRY_NOT_FOUND, "Your entry does not exist, or has ended");
+            case AdmissionResult.NotReady _ -> throw EntryResponseMapper.notReady();
+        };
+    }
+
+    /// Leaves the waitlist, the waiting room or the lottery.
+    @Override
+    public void leave(Sale release, Caller caller) {
+        requireLeft(admissions.leave(release.id().value(), caller.id().value()));
+    }
+
+    @Override
+    public void leaveItem(Sale sale, Caller caller) {
+        var item = sale.item();
+        requireLeft(admissions.leave(item.offerId().value(), caller.id().value(), item.position()));
+    }
+
+    private static void requireLeft(LeaveResult result) {
+        switch (result) {
+            case LEFT -> {}
+            case NOT_WAITING ->
+                    throw new ProblemException(
+                            SaleProblem.NOT_IN_QUEUE,
+                            "If you were admitted in the meantime, cancel the order instead");
+            case NOT_READY -> throw EntryResponseMapper.notReady();
+        }
+    }
+
+    @Override
+    public OwnRequest requestOf(Sale release, Caller caller) {
+        return requests.find(release.id(), caller.id())
+                .map(request ->
+                        new OwnRequest(request.quantity(), request.granted(), request.orderId()))
+                .orElse(OwnRequest.NONE);
+    }
+
+    @Override
+    public void request(Sale release, Caller caller, int quantity) {
+        if (!requests.canRequest(release.id(), caller.id())) {
+            throw new ProblemException(
+                    SaleProblem.ENTRY_NOT_FOUND,
+                    "Only customers who have an order of the event can request more");
+        }
+        if (!requests.put(
+                AllocationRequest.pending(
+                        ids.next(), release.id(), caller.id(), quantity, clock.instant()))) {
+            throw new ProblemException(
+                    SaleProblem.WISH_GRANTED, "An event has one request per customer");
+        }
+    }
+
+    @Override
+    public void withdrawRequest(Sale release, Caller caller) {
+        requests.remove(release.id(), caller.id());
+        if (requests.find(release.id(), caller.id()).isPresent()) {
+            throw new ProblemException(SaleProblem.WISH_GRANTED, "Cancel the order instead");
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package com.winemall.order.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.settings.InitialSettings;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+class AccountNumberValidatorTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "DE89 3704 0044 0532 0130 00, false",
+        "IBAN: fr14 2004 1010 0505 0001 3m02 606, false",
+        "MA64 0115 1900 0001 2050 0053 4921, false",
+        "110-123-456789, false",
+        "Sort code 12-34-56 account 12345678, false",
+        "DE89 3704 0044 0532 0130 01, true",
+        "DE89 3704 0044 0532 0130, true",
+        "DF89 3704 0044 0532 0130 00, true",
+        "DE89 3704 0044 0532 0130 00 COBADEFFXXX, true"
+    })
+    void only_a_number_that_begins_like_an_iban_has_to_be_one(String number, boolean isWrong) {
+        assertThat(AccountNumberValidator.isWrongIban(number)).isEqualTo(isWrong);
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void a_wrong_iban_that_has_not_passed_the_form_is_reported_at_the_start(CapturedOutput output) {
+        var settings =
+                InitialSettings.of(
+                        Map.of(
+                                "winemall.ways-to-pay.account.bank", "Bank",
+                                "winemall.ways-to-pay.account.number", "DE89370400440532013001",
+                                "winemall.ways-to-pay.account.holder", "Cave"));
+
+        new AccountNumberValidator(() -> settings).warnOfWrongIban();
+
+        assertThat(output).contains("the IBAN for transfers is not valid");
+    }
+}

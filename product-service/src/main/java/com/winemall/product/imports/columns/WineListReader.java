@@ -1,0 +1,116 @@
+package com.winemall.product.imports.columns;
+
+import com.winemall.product.imports.sheet.ImportMode;
+import com.winemall.product.imports.sheet.ImportOptions;
+import com.winemall.product.imports.text.PhraseMatcher;
+import com.winemall.product.imports.text.WordLists;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnChoiceService;
+import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.SpreadsheetReader;
+import com.winemall.starter.web.ProblemException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/// Reads the files that staff upload as lists of wines.
+@Component
+public class WineListReader {
+
+    private static final PhraseMatcher OTHER_PRICES = new PhraseMatcher(WordLists.read("other-prices"));
+
+    private final RememberedAnswerRepository remembered;
+    private final ColumnChoiceService choices;
+    private final CurrentSettings settings;
+    private final Clock clock;
+
+    WineListReader(
+            RememberedAnswerRepository remembered,
+            ColumnChoiceService choices,
+            CurrentSettings settings,
+            Clock clock) {
+        this.remembered = remembered;
+        this.choices = choices;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    public static List<SpreadsheetReader.Row> sheet(byte[] file) {
+        return WooCommerceExport.flattened(SpreadsheetReader.read(file));
+    }
+
+    /// Reads a file by the merchant's choice of columns and answers.
+    public WineList chosen(
+            byte[] file,
+            ColumnChoice choice,
+            ImportOptions options,
+            String answers,
+            boolean isGuided) {
+        var sheet = sheet(file);
+        var mapped = choices.read(WineListLayout.LAYOUT, sheet, choice);
+        if (!isGuided && choice.columns() == null && hasDoubtfulPrice(mapped)) {
+            throw ProblemException.invalid("columns", "must name the column of the selling price");
+        }
+        var readings =
+                new QuestionResolver(
+                        QuestionResolver.parse(answers),
+                        mapped.fingerprint().map(remembered::of).orElse(Map.of()));
+        var mode = isGuided ? ImportMode.GUIDED : ImportMode.ROW_BY_ROW;
+        return list(sheet, mapped, options, mode, readings);
+    }
+
+    /// Whether the proposed prices may be something else, such as a cost or the stock of magnums.
+    /// Only a merchant who confirms the columns would notice that.
+    static boolean hasDoubtfulPrice(MappedFile file) {
+        return WineList.priceFields(file).stream()
+                .anyMatch(it ->
+                        !it.equals("price") || OTHER_PRICES.in(file.title(it)).contains("OTHER"));
+    }
+
+    /// Keeps the choice of columns and the answers of a list that has been planned.
+    public void remember(WineList list) {
+        choices.remember(list.file());
+        list.file()
+                .fingerprint()
+                .ifPresent(it -> remembered.add(it, list.readings().answersUsed()));
+    }
+
+    /// Reads a program's file by its titles alone, so that no choice in the console changes what it
+    /// means.
+    public WineList byTitles(byte[] file) {
+        var sheet = SpreadsheetReader.read(file);
+        return list(
+                sheet,
+                ColumnMapping.read(WineListLayout.OF_PROGRAMS, sheet, ColumnChoice.NONE),
+                ImportOptions.NONE,
+                ImportMode.ALL_OR_NOTHING,
+                new QuestionResolver(Map.of(), Map.of()));
+    }
+
+    private WineList list(
+            List<SpreadsheetReader.Row> sheet,
+            MappedFile file,
+            ImportOptions options,
+            ImportMode mode,
+            QuestionResolver readings) {
+        if (Stream.of("name", "sku", "barcode", "lwin", WineListLayout.SHOP_ID).noneMatch(file::has)
+                && sheet.size() > 1) {
+            throw ProblemException.invalid(
+                    "columns", "must include the wine's name, or its id, sku, barcode or LWIN");
+        }
+        var shop = settings.get();
+        return new WineList(
+                sheet,
+                file,
+                options,
+                mode,
+                readings,
+                shop.currency(),
+                shop.vat().percent(),
+                clock.instant().atZone(shop.region().zone()).getYear());
+    }
+}

@@ -1,0 +1,154 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.product.StockCommand.ReserveStock;
+import com.winemall.contracts.reply.StockReply;
+import com.winemall.product.stock.Hold.State;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Reserves stock for all lines of an order or for none. Units come from general stock, or from the
+/// allotments of the order's offer.
+///
+/// Not thread-safe. The caller's transaction holds the stock's row locks, which prevents
+/// overselling.
+final class ReservationRules {
+
+    private final Instant now;
+    private final Map<ProductId, Stock> stocks;
+    private final Allotments allotments;
+    private final OrderHolds holds;
+
+    ReservationRules(
+            Instant now, Map<ProductId, Stock> stocks, Allotments allotments, OrderHolds holds) {
+        this.now = now;
+        this.stocks = stocks;
+        this.allotments = allotments;
+        this.holds = holds;
+    }
+
+    /// Idempotent: the reply is derived from the order's holds, so a duplicate command reserves
+    /// nothing more.
+    StockReply reserve(ReserveStock command) {
+        if (holds.of(command.orderId()).isEmpty()) {
+            decide(command);
+        }
+        return ReservationReplies.of(
+                command.commandId(), command.orderId(), holds.of(command.orderId()), stocks);
+    }
+
+    private void decide(ReserveStock command) {
+        var wanted = StockBatch.merged(command.lines());
+        if (!wanted.keySet().stream().allMatch(product -> isForSale(command, product))) {
+            refuse(command, wanted, CancelReason.PRODUCT_NOT_FOUND);
+            return;
+        }
+        var tooLow =
+                wanted.entrySet().stream()
+                        .filter(line -> available(command, line.getKey()) < line.getValue())
+                        .map(line -> stock(line.getKey()))
+                        .toList();
+        if (tooLow.isEmpty()) {
+            holdAll(command, wanted);
+        } else if (command.saleId() != null) {
+            // Only the sale's allotment is too small, so nothing is reordered. The order does not
+            // join the product's backorder queue, because sales have waitlists of their own.
+            refuse(command, wanted, CancelReason.STOCK_OUT);
+        } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && wanted.size() == 1) {
+            // A new backorder triggers a reorder only if no units are left for sale.
+            tooLow.stream().filter(stock -> stock.available() == 0).forEach(Stock::markShort);
+            addBackorder(command, wanted);
+        } else {
+            tooLow.forEach(Stock::markShort);
+            refuse(command, wanted, CancelReason.STOCK_OUT);
+        }
+    }
+
+    /// A product that is off sale can still be ordered in a sale, and for allocation requests that
+    /// staff grant afterwards. Such requests are recognised by their agreed price, which other
+    /// orders do not have.
+    private boolean isForSale(ReserveStock command, ProductId productId) {
+        var stock = stocks.get(productId);
+        return stock != null
+                && (stock.isForSale()
+                        || command.saleId() != null
+                        || command.lines().stream().allMatch(line -> line.unitPrice() != null));
+    }
+
+    private void holdAll(ReserveStock command, Map<ProductId, Integer> wanted) {
+        var expiresAt = now.plus(command.holdFor());
+        wanted.forEach((productId, quantity) -> {
+            long unitPrice = take(command, stock(productId), quantity);
+            holds.put(newHold(command, productId, quantity, unitPrice, new State.Held(expiresAt)));
+        });
+    }
+
+    /// @return the unit price, in minor units
+    private long take(ReserveStock command, Stock stock, int quantity) {
+        var sale = command.saleOf(stock.productId());
+        if (sale != null) {
+            return allotments.draw(sale, quantity);
+        }
+        stock.hold(quantity);
+        return command.lines().stream()
+                .filter(line -> line.productId().equals(stock.productId()))
+                .flatMap(line -> Stream.ofNullable(line.unitPrice()))
+                .findFirst()
+                .orElse(stock.price());
+    }
+
+    /// Returns the units available to this order, from general stock or from its sale.
+    private int available(ReserveStock command, ProductId productId) {
+        var sale = command.saleOf(productId);
+        return sale == null ? stock(productId).unclaimed() : allotments.left(sale, productId);
+    }
+
+    private void addBackorder(ReserveStock command, Map<ProductId, Integer> wanted) {
+        wanted.forEach((productId, quantity) -> {
+            var stock = stock(productId);
+            long sequence = stock.addBackorder();
+            holds.put(
+                    newHold(
+                            command,
+                            productId,
+                            quantity,
+                            stock.price(),
+                            new State.Waiting(
+                                    sequence,
+                                    stock.waiting(),
+                                    command.waitUntil(),
+                                    command.holdForWhenServed())));
+        });
+    }
+
+    private void refuse(ReserveStock command, Map<ProductId, Integer> wanted, CancelReason reason) {
+        wanted.forEach((productId, quantity) -> {
+            int available = isForSale(command, productId) ? available(command, productId) : 0;
+            var refused = new State.Refused(reason, available);
+            holds.put(newHold(command, productId, quantity, 0, refused));
+        });
+    }
+
+    private Hold newHold(
+            ReserveStock command, ProductId productId, int quantity, long unitPrice, State state) {
+        var stock = stocks.get(productId);
+        return new Hold(
+                command.orderId(),
+                productId,
+                command.commandId(),
+                command.customerId(),
+                command.saleOf(productId),
+                quantity,
+                stock == null ? null : stock.title(),
+                unitPrice,
+                state instanceof State.Waiting,
+                state);
+    }
+
+    private Stock stock(ProductId productId) {
+        return StockBatch.loaded(stocks, productId);
+    }
+}

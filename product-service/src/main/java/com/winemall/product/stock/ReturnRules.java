@@ -1,0 +1,184 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.product.StockCommand;
+import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.ReleaseStock;
+import com.winemall.contracts.product.StockCommand.ReturnStock;
+import com.winemall.contracts.reply.StockReply;
+import com.winemall.contracts.reply.StockReply.StockReduced;
+import com.winemall.contracts.reply.StockReply.StockReleased;
+import com.winemall.contracts.reply.StockReply.StockReturned;
+import com.winemall.product.stock.Hold.State;
+import java.util.List;
+import java.util.Map;
+
+/// Takes back the units of orders that shrink or end. They go to the sale that they came from while
+/// it is open, and otherwise to the stock.
+final class ReturnRules {
+
+    private final Map<ProductId, Stock> stocks;
+    private final Allotments allotments;
+    private final OrderHolds holds;
+    private final BackorderQueue backorders;
+    private final List<StockMovement> movements;
+
+    ReturnRules(
+            Map<ProductId, Stock> stocks,
+            Allotments allotments,
+            OrderHolds holds,
+            BackorderQueue backorders,
+            List<StockMovement> movements) {
+        this.stocks = stocks;
+        this.allotments = allotments;
+        this.holds = holds;
+        this.backorders = backorders;
+        this.movements = movements;
+    }
+
+    /// Takes back the removed units of an order that goes on. The rest comes back when the order
+    /// ends.
+    StockReply reduce(ReduceStock command) {
+        for (var left : command.left()) {
+            var hold = holds.of(command.orderId(), left.productId());
+            if (hold == null) {
+                continue;
+            }
+            if (hold.state() instanceof State.Held && left.quantity() < hold.quantity()) {
+                holds.put(
+                        left.quantity() == 0
+                                ? hold.to(new State.Released())
+                                : hold.keeping(left.quantity()));
+                giveBack(hold, hold.quantity() - left.quantity());
+                backorders.serve(stock(hold.productId()));
+            } else if (hold.state() instanceof State.Committed before) {
+                takeBack(command, hold, before, before.reduced(hold.quantity(), left));
+            }
+        }
+        return new StockReduced(command.commandId(), command.orderId(), command.orderVersion());
+    }
+
+    /// Takes back units of a paid order that goes on. An open sale has to get its units back,
+    /// because it offers them again if the order ends later.
+    private void takeBack(
+            ReduceStock command, Hold hold, State.Committed before, State.Committed after) {
+        holds.put(hold.to(after));
+        int units = after.givenBack() - before.givenBack();
+        if (units > 0) {
+            var stock = stock(hold.productId());
+            stock.takeBack(units);
+            giveBack(hold, units);
+            movements.add(
+                    new StockMovement(
+                            hold.productId(),
+                            StockMovement.Kind.RETURNED,
+                            units,
+                            command.commandId().value()));
+        }
+        // Units that are written off may end a shortage, too.
+        backorders.serve(stock(hold.productId()));
+    }
+
+    /// The saga also releases a reservation whose answer it never received, so there may be no
+    /// hold.
+    StockReply release(ReleaseStock command) {
+        StockBatch.merged(command.lines())
+                .forEach((productId, quantity) -> {
+                    var hold = holds.of(command.orderId(), productId);
+                    if (hold == null) {
+                        holds.put(tombstone(command, productId, quantity, new State.Released()));
+                    } else if (hold.state() instanceof State.Committed) {
+                        throw new IllegalStateException(
+                                productId + " was already sold to " + command.orderId());
+                    } else {
+                        endHold(hold);
+                    }
+                });
+        return new StockReleased(command.commandId(), command.orderId());
+    }
+
+    StockReply takeBack(ReturnStock command) {
+        StockBatch.merged(command.lines())
+                .forEach((productId, quantity) -> {
+                    var hold = holds.of(command.orderId(), productId);
+                    if (hold == null) {
+                        holds.put(tombstone(command, productId, quantity, new State.Returned(0)));
+                    } else if (hold.state() instanceof State.Committed sold) {
+                        takeBackRest(hold, sold, writtenOff(command, productId));
+                    } else {
+                        endHold(hold);
+                    }
+                });
+        return new StockReturned(command.commandId(), command.orderId());
+    }
+
+    private void takeBackRest(Hold hold, State.Committed sold, int writtenOff) {
+        int lost = Math.max(sold.writtenOff(), writtenOff);
+        int units = hold.quantity() - sold.givenBack() - lost;
+        holds.put(hold.to(new State.Returned(lost)));
+        if (units > 0) {
+            var stock = stock(hold.productId());
+            stock.takeBack(units);
+            movements.add(StockMovement.of(hold, StockMovement.Kind.RETURNED, units));
+            giveBack(hold, units);
+        }
+        backorders.serve(stock(hold.productId()));
+    }
+
+    private static int writtenOff(ReturnStock command, ProductId productId) {
+        return command.writtenOff() == null
+                ? 0
+                : StockBatch.merged(command.writtenOff()).getOrDefault(productId, 0);
+    }
+
+    private void endHold(Hold hold) {
+        switch (hold.state()) {
+            case State.Held _ -> {
+                holds.put(hold.to(new State.Released()));
+                giveBack(hold, hold.quantity());
+                backorders.serve(stock(hold.productId()));
+            }
+            case State.Waiting _ -> {
+                var stock = stock(hold.productId());
+                stock.removeBackorder(hold);
+                holds.put(hold.to(new State.Released()));
+                backorders.serve(stock);
+            }
+            // These holds have already ended, so there is nothing to give back.
+            case State.Refused _,
+                    State.Committed _,
+                    State.Released _,
+                    State.Expired _,
+                    State.Taken _,
+                    State.Returned _ -> {}
+        }
+    }
+
+    /// Returns units to the sale that they came from if it is open, or else to the stock.
+    void giveBack(Hold hold, int units) {
+        if (hold.saleId() != null && allotments.open(hold.saleId()) != null) {
+            allotments.takeBack(hold.saleId(), units);
+        } else {
+            stock(hold.productId()).release(units);
+        }
+    }
+
+    private static Hold tombstone(
+            StockCommand command, ProductId productId, int quantity, State state) {
+        return new Hold(
+                command.orderId(),
+                productId,
+                command.commandId(),
+                null,
+                null,
+                quantity,
+                null,
+                0,
+                false,
+                state);
+    }
+
+    private Stock stock(ProductId productId) {
+        return StockBatch.loaded(stocks, productId);
+    }
+}

@@ -1,0 +1,71 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.reply.OrderReply;
+import com.winemall.starter.messaging.outbox.Outbox;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/// Stores what a transaction has changed, and sends the messages that answer no command: those to
+/// the sagas of backorders, those to planned sales, and events about products. A redelivered poll
+/// would not produce them again, so they go through the outbox.
+@Component
+class StockChangeService {
+
+    private final StockRepository stocks;
+    private final Outbox outbox;
+    private final List<StockWatcher> watchers;
+    private final Clock clock;
+
+    StockChangeService(StockRepository stocks, Outbox outbox, List<StockWatcher> watchers, Clock clock) {
+        this.stocks = stocks;
+        this.outbox = outbox;
+        this.watchers = watchers;
+        this.clock = clock;
+    }
+
+    /// Changes the stock of one product.
+    ///
+    /// @return empty if there is no such product
+    <T> Optional<T> change(ProductId productId, Function<StockBatch, T> change) {
+        return change(productId, Set.of(), change);
+    }
+
+    /// @param sales the sales whose allotments the change needs
+    <T> Optional<T> change(ProductId productId, Set<SaleId> sales, Function<StockBatch, T> change) {
+        var batch = stocks.load(Set.of(productId), Set.of(), sales, clock.instant());
+        if (!batch.has(productId)) {
+            return Optional.empty();
+        }
+        var result = change.apply(batch);
+        store(batch);
+        return Optional.of(result);
+    }
+
+    void changeAll(Set<ProductId> products, Consumer<StockBatch> change) {
+        var batch = stocks.load(products, clock.instant());
+        change.accept(batch);
+        store(batch);
+    }
+
+    void store(StockBatch batch) {
+        stocks.store(batch);
+        outbox.add(
+                Stream.concat(
+                                batch.announcements().stream().map(StockReplies::outgoing),
+                                batch.events().stream().map(ProductEvents::outgoing))
+                        .toList());
+        outbox.add(
+                Stream.<OrderReply>concat(batch.notices().stream(), batch.earmarked().stream())
+                        .map(StockReplies::outgoing)
+                        .toList());
+        watchers.forEach(watcher -> watcher.changed(batch));
+    }
+}

@@ -1,0 +1,43 @@
+package com.winemall.local.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Creates thousands of members through user-service's own port, which only the local mall offers.
+/// Signing up one by one would hash a password for each.
+public final class CustomerFactory {
+
+    /// A user-service that has just started signs this many tokens well within a request's timeout.
+    private static final int PER_REQUEST = 1_000;
+
+    private CustomerFactory() {}
+
+    public static List<Customer> make(int count, String adminToken) {
+        return request(count, 0, adminToken).list(Customer.class);
+    }
+
+    /// Also returns what the members log in with.
+    ///
+    /// @param logins how many of them, from the first, get a refresh token
+    public static List<Login> withLogins(int count, int logins, String adminToken) {
+        List<Login> made = new ArrayList<>();
+        while (made.size() < count) {
+            int some = Math.min(PER_REQUEST, count - made.size());
+            made.addAll(
+                    request(some, Math.max(0, logins - made.size()), adminToken).list(Login.class));
+        }
+        return made;
+    }
+
+    private static MallClient.Answer request(int count, int logins, String adminToken) {
+        return new MallClient(Addresses.USER_SERVICE)
+                .post("/local/members", adminToken, Map.of("count", count, "logins", logins))
+                .expect(200, 201);
+    }
+
+    /// @param accessToken the access token, valid for an hour
+    public record Login(
+            String email, String password, String accessToken, @Nullable String refreshToken) {}
+}

@@ -1,0 +1,219 @@
+package com.winemall.local.command;
+
+import com.winemall.embedded.RedisNotInstalledException;
+import com.winemall.local.parts.MallHome;
+import com.winemall.local.parts.Part;
+import com.winemall.local.parts.Probe;
+import com.winemall.local.parts.ProcessCost;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/// Starts parts and waits until each is ready.
+public final class PartStarter {
+
+    /// More JVMs than cores would only slow each other down.
+    private static final int AT_ONCE = Math.max(2, Runtime.getRuntime().availableProcessors());
+
+    private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(30);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+
+    private final MallHome home;
+    private final PrintWriter out;
+    private final ExecutorService turns =
+            Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory());
+
+    /// Read-locked while a part is being started.
+    private final ReadWriteLock starts = new ReentrantReadWriteLock();
+
+    private boolean canceled;
+
+    public PartStarter(MallHome home, PrintWriter out) {
+        this.home = home;
+        this.out = out;
+    }
+
+    /// Starts parts in this order but gateways last, as many at once as the machine has cores, and
+    /// returns when all are ready.
+    ///
+    /// @throws CommandFailedException if a port is taken, or a part ends or stands still
+    public void start(List<Part> parts) {
+        begin(parts).await();
+    }
+
+    /// Starts parts as [#start] does, and returns at once.
+    ///
+    /// @throws CommandFailedException if a port is taken
+    Started begin(List<Part> parts) {
+        refuseTakenPorts(parts);
+        Map<Part, CompletableFuture<Void>> ready = new LinkedHashMap<>();
+        parts.stream()
+                .filter(part -> !part.isGateway())
+                .forEach(part ->
+                        ready.put(part, CompletableFuture.runAsync(() -> startOne(part), turns)));
+        // Their failures are reported from their own entries.
+        var others =
+                CompletableFuture.allOf(ready.values().toArray(CompletableFuture<?>[]::new))
+                        .exceptionally(_ -> null);
+        parts.stream()
+                .filter(Part::isGateway)
+                .forEach(part -> ready.put(part, others.thenRunAsync(() -> startOne(part), turns)));
+        return new Started(ready);
+    }
+
+    /// Restarts running parts with changed settings, and returns when all are ready.
+    public void restart(List<Part> parts) {
+        parts.parallelStream().forEach(Part::restart);
+        start(parts);
+    }
+
+    /// Starts none of the remaining parts, so that those that run can be stopped.
+    void cancel() {
+        starts.writeLock().lock();
+        try {
+            canceled = true;
+        } finally {
+            starts.writeLock().unlock();
+        }
+    }
+
+    private void startOne(Part part) {
+        long began = System.nanoTime();
+        boolean ran = part.isReady();
+        var log = StartLog.fromNowOn(home.log(part.name()));
+        launch(part);
+        var progress = new Progress(cpuOf(part));
+        var nextReport = BETWEEN_REPORTS;
+        while (!part.isReady()) {
+            if (!part.isRunning()) {
+                throw new CommandFailedException(
+                        part.program()
+                                + " exited during startup; see "
+                                + home.log(part.program())
+                                + log.explanation());
+            }
+            if (part.hasFailed()) {
+                throw new CommandFailedException(
+                        part.name()
+                                + " failed to start; see "
+                                + home.log(part.name())
+                                + log.explanation());
+            }
+            var waited = Duration.ofNanos(System.nanoTime() - began);
+            if (waited.compareTo(nextReport) >= 0) {
+                report(part, waited, progress);
+                nextReport = waited.plus(BETWEEN_REPORTS);
+            }
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+        }
+        if (!ran) {
+            double seconds = (System.nanoTime() - began) / 1e9;
+            out.printf("  %-22s ready after %4.1f s%n", part.name(), seconds);
+            out.flush();
+        }
+    }
+
+    /// @throws CommandFailedException if the part stands still
+    private void report(Part part, Duration waited, Progress progress) {
+        var cpu = cpuOf(part);
+        if (progress.standsStill(waited, cpu)) {
+            throw new CommandFailedException(
+                    "%s has made no progress for %d minutes; see %s"
+                            .formatted(
+                                    part.name(),
+                                    Progress.PATIENCE.toMinutes(),
+                                    home.log(part.name())));
+        }
+        out.printf(
+                "  %-22s still starting after %d s, with %d s of CPU time%n",
+                part.name(), waited.toSeconds(), cpu.toSeconds());
+        out.flush();
+    }
+
+    private static Duration cpuOf(Part part) {
+        return part.process().map(ProcessCost::of).map(ProcessCost::cpu).orElse(Duration.ZERO);
+    }
+
+    /// Starts a part without waiting until it is ready.
+    ///
+    /// @throws CommandFailedException if it cannot be started, or after [#cancel]
+    void launch(Part part) {
+        starts.readLock().lock();
+        try {
+            if (canceled) {
+                throw new CommandFailedException(part.name() + " was not started");
+            }
+            part.start();
+        } catch (RedisNotInstalledException e) {
+            throw new CommandFailedException(Objects.requireNonNull(e.getMessage()));
+        } catch (UncheckedIOException e) {
+            throw new CommandFailedException(e.getMessage() + ": " + e.getCause());
+        } finally {
+            starts.readLock().unlock();
+        }
+    }
+
+    /// @throws CommandFailedException if another program listens on the port of a part that does not run
+    static void refuseTakenPorts(List<Part> parts) {
+        List<String> problems = new ArrayList<>();
+        for (var part : parts.stream().filter(it -> !it.isRunning()).toList()) {
+            for (int port : part.ports().stream().filter(it -> !Probe.isFree(it)).toList()) {
+                boolean canMove = part.isGateway() && port == part.ports().getFirst();
+                problems.add(
+                        "Another process is using port %d, which %s needs. Stop it%s."
+                                .formatted(
+                                        port,
+                                        part.name(),
+                                        canMove ? ", or choose another port with --port" : ""));
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new CommandFailedException(String.join("\n", problems));
+        }
+    }
+
+    /// Parts that are being started.
+    record Started(Map<Part, CompletableFuture<Void>> ready) {
+
+        /// Returns when all are ready.
+        void await() {
+            await(List.copyOf(ready.keySet()));
+        }
+
+        /// Returns when these parts are ready.
+        ///
+        /// @throws CommandFailedException that lists each part that ended, failed or stood still
+        void await(List<Part> parts) {
+            var failures =
+                    parts.stream().map(this::failure).flatMap(Optional::stream).distinct().toList();
+            if (!failures.isEmpty()) {
+                throw new CommandFailedException(String.join("\n", failures));
+            }
+        }
+
+        private Optional<String> failure(Part part) {
+            try {
+                Objects.requireNonNull(ready.get(part), part.name()).join();
+                return Optional.empty();
+            } catch (CompletionException e) {
+                if (e.getCause() instanceof CommandFailedException failure) {
+                    return Optional.of(Objects.requireNonNull(failure.getMessage()));
+                }
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package com.winemall.local.faults;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.MallClient;
+import com.winemall.local.parts.MallHome;
+import com.winemall.local.parts.Part;
+import com.winemall.local.parts.Parts;
+import com.winemall.local.parts.Settings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/// The processes of the mall, and their [Fault]s.
+final class FaultInjector {
+
+    private static final String READY = "ready";
+    private static final Duration SLOW = Duration.ofMinutes(1);
+    private static final Duration USUAL = Duration.ofSeconds(2);
+
+    /// Stops a process and lets it go on, even if this program is killed meanwhile.
+    private static final String CUT_OFF =
+            "trap 'kill -CONT $0' EXIT; trap exit HUP INT TERM; kill -STOP $0; sleep 30";
+
+    private final MallHome home;
+    private final MallClient supplier = new MallClient(Addresses.SUPPLIER);
+    private volatile @Nullable Process cutOff;
+    private volatile boolean areCardsDeclined;
+
+    FaultInjector(MallHome home) {
+        this.home = home;
+    }
+
+    boolean areCardsDeclined() {
+        return areCardsDeclined;
+    }
+
+    /// All processes but this one.
+    List<Target> targets() {
+        List<Future<Target>> targets;
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            targets =
+                    processes().entrySet().stream()
+                            .map(process ->
+                                    threads.submit(
+                                            () -> target(process.getKey(), process.getValue())))
+                            .toList();
+        }
+        return targets.stream().map(Future::resultNow).toList();
+    }
+
+    boolean areAllReady() {
+        return targets().stream().allMatch(target -> target.state().equals(READY));
+    }
+
+    /// Returns false if the process does not exist or does not offer this now.
+    synchronized boolean inject(Fault fault, String process) {
+        var parts = processes().get(process);
+        if (parts == null || !target(process, parts).faults().contains(fault)) {
+            return false;
+        }
+        switch (fault) {
+            case KILL -> parts.forEach(Part::kill);
+            case START -> parts.forEach(Part::start);
+            case CUT_OFF -> parts.forEach(part -> part.process().ifPresent(this::cutOff));
+            case SLOW_SUPPLIER -> produceIn(SLOW);
+            case FAST_SUPPLIER -> produceIn(USUAL);
+            case DECLINE_CARDS -> areCardsDeclined = true;
+            case ACCEPT_CARDS -> areCardsDeclined = false;
+        }
+        return true;
+    }
+
+    private Map<String, List<Part>> processes() {
+        // Demos change the settings.
+        var settings = Settings.remembered(home).orElse(Settings.DEFAULT);
+        return new Parts(home, settings)
+                .all().stream()
+                        .filter(part -> !part.name().equals(Parts.FAULT_PANEL))
+                        .collect(groupingBy(Part::program, LinkedHashMap::new, toList()));
+    }
+
+    /// @param parts the components that run in the process
+    private Target target(String name, List<Part> parts) {
+        if (!parts.getFirst().isRunning()) {
+            return new Target(name, "stopped", List.of(Fault.START));
+        }
+        var shell = cutOff;
+        if (name.equals("kafka") && shell != null && shell.isAlive()) {
+            return new Target(name, "cut off", List.of());
+        }
+        var state =
+                parts.stream()
+                        .map(Part::state)
+                        .filter(it -> !it.equals(READY))
+                        .findFirst()
+                        .orElse(READY);
+        var faults =
+                switch (name) {
+                    case "kafka" -> List.of(Fault.KILL, Fault.CUT_OFF);
+                    case "simulators" ->
+                            List.of(
+                                    Fault.KILL,
+                                    isSupplierSlow() ? Fault.FAST_SUPPLIER : Fault.SLOW_SUPPLIER);
+                    case "payments" ->
+                            List.of(
+                                    Fault.KILL,
+                                    areCardsDeclined ? Fault.ACCEPT_CARDS : Fault.DECLINE_CARDS);
+                    default -> List.of(Fault.KILL);
+                };
+        return new Target(name, state, faults);
+    }
+
+    private void cutOff(ProcessHandle process) {
+        try {
+            cutOff = new ProcessBuilder("sh", "-c", CUT_OFF, "" + process.pid()).start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void produceIn(Duration time) {
+        supplier.put("/production", null, Map.of("time", time.toString())).expect(200);
+    }
+
+    private boolean isSupplierSlow() {
+        try {
+            var production = supplier.get("/production", null).expect(200).body();
+            return production.get("time").asString().equals(SLOW.toString());
+        } catch (UncheckedIOException _) {
+            // It is still starting.
+            return false;
+        }
+    }
+
+    /// @param state the state, in one word
+    record Target(String name, String state, List<Fault> faults) {}
+}

@@ -1,0 +1,156 @@
+package com.winemall.local.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.local.parts.MallHome;
+import com.winemall.local.parts.Part;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PartStarterTest {
+
+    @TempDir private Path directory;
+
+    private final List<String> launched = new CopyOnWriteArrayList<>();
+    private PartStarter starting;
+
+    @BeforeEach
+    void prepare() {
+        var home = new MallHome(directory, directory);
+        starting = new PartStarter(home, new PrintWriter(Writer.nullWriter()));
+    }
+
+    @Test
+    void the_failure_names_all_parts_that_did_not_start_and_the_others_are_ready() {
+        var good = new FakePart("good", false);
+        var started =
+                starting.begin(
+                        List.of(new FakePart("one", true), good, new FakePart("other", true)));
+
+        assertThatThrownBy(started::await)
+                .isInstanceOf(CommandFailedException.class)
+                .hasMessageContainingAll("one failed to start", "other failed to start")
+                .hasMessageNotContaining("good");
+
+        assertThat(good.isReady()).isTrue();
+    }
+
+    @Test
+    void no_part_is_started_after_a_cancellation() {
+        var late = new FakePart("late", false);
+        starting.cancel();
+
+        var started = starting.begin(List.of(late));
+
+        assertThatThrownBy(started::await).hasMessage("late was not started");
+        assertThat(late.isRunning()).isFalse();
+    }
+
+    @Test
+    void the_gateway_starts_last_even_if_a_service_has_failed() {
+        var parts =
+                List.<Part>of(
+                        new FakePart("gateway", false),
+                        new FakePart("broken", true),
+                        new FakePart("good", false));
+
+        assertThatThrownBy(() -> starting.start(parts)).hasMessageContaining("broken");
+
+        assertThat(launched).hasSize(3).endsWith("gateway");
+    }
+
+    @Test
+    void a_port_that_is_taken_is_named_and_nothing_starts() throws IOException {
+        try (var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var gateway = new FakePart("gateway", false);
+            gateway.ports = List.of(other.getLocalPort());
+
+            assertThatThrownBy(() -> starting.start(List.of(new FakePart("good", false), gateway)))
+                    .isInstanceOf(CommandFailedException.class)
+                    .hasMessageContainingAll("port " + other.getLocalPort(), "gateway", "--port");
+            assertThat(launched).isEmpty();
+        }
+    }
+
+    @Test
+    void a_failure_is_explained_by_the_report_of_this_start() throws IOException {
+        var report = "\nDescription:\n\n%s\n\nAction:\n\nUse --fresh\n";
+        var file =
+                Files.writeString(
+                        directory.resolve("one.log"), report.formatted("An earlier cause"));
+        var log = StartLog.fromNowOn(file);
+        assertThat(log.explanation()).isEmpty();
+
+        Files.writeString(file, report.formatted("Another schema"), StandardOpenOption.APPEND);
+
+        assertThat(log.explanation()).isEqualTo("\n  Another schema\n  Use --fresh");
+    }
+
+    /// Runs in this process.
+    private final class FakePart implements Part {
+
+        private final String name;
+        private final boolean fails;
+        private volatile boolean runs;
+        private List<Integer> ports = List.of();
+
+        FakePart(String name, boolean fails) {
+            this.name = name;
+            this.fails = fails;
+        }
+
+        @Override
+        public String name() {
+            return name;
+        }
+
+        @Override
+        public List<Integer> ports() {
+            return ports;
+        }
+
+        @Override
+        public Optional<ProcessHandle> process() {
+            return runs ? Optional.of(ProcessHandle.current()) : Optional.empty();
+        }
+
+        @Override
+        public void start() {
+            launched.add(name);
+            runs = true;
+        }
+
+        @Override
+        public boolean isReady() {
+            return runs && !fails;
+        }
+
+        @Override
+        public boolean hasFailed() {
+            return runs && fails;
+        }
+
+        @Override
+        public void stop() {
+            runs = false;
+        }
+
+        @Override
+        public void kill() {
+            runs = false;
+        }
+    }
+}

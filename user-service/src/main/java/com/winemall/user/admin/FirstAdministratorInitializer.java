@@ -1,0 +1,121 @@
+package com.winemall.user.admin;
+
+import com.winemall.settings.InvalidSettingException;
+import com.winemall.settings.Languages;
+import com.winemall.settings.LocalMall;
+import com.winemall.starter.secret.Secret;
+import com.winemall.tokens.Role;
+import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.EmailTakenException;
+import com.winemall.user.member.MemberRepository;
+import com.winemall.user.member.NewMember;
+import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.password.PasswordLength;
+import com.winemall.user.password.PasswordTooCommonException;
+import com.winemall.user.password.PasswordHasher;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.core.env.Environment;
+import org.springframework.stereotype.Component;
+
+/// Registers the first administrator at start, unless the address has an account.
+@Component
+class FirstAdministratorInitializer implements ApplicationRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(FirstAdministratorInitializer.class);
+    private static final String NAME = "Administrator";
+    private static final String EMAIL_PROPERTY = "winemall.admin.email";
+    private static final String PASSWORD_PROPERTY = "winemall.admin.password";
+    private static final String LOCAL_PASSWORD = "winemall-admin";
+    private static final String ACTION = "Set it to a password of your own of 10 to 128 characters";
+
+    private final @Nullable Account account;
+    private final MemberRepository members;
+    private final RegisterMembersHandler registerMembers;
+    private final PasswordHasher passwords;
+
+    /// @throws InvalidSettingException if the address or the password is invalid, or the local mall's
+    FirstAdministratorInitializer(
+            AdminSettings settings,
+            Environment environment,
+            MemberRepository members,
+            RegisterMembersHandler registerMembers,
+            PasswordHasher passwords) {
+        this.account = checked(settings, environment);
+        this.members = members;
+        this.registerMembers = registerMembers;
+        this.passwords = passwords;
+    }
+
+    private static @Nullable Account checked(AdminSettings settings, Environment environment) {
+        var email = settings.email();
+        var password = settings.password();
+        if (password != null
+                && password.value().equals(LOCAL_PASSWORD)
+                && !LocalMall.isOn(environment)) {
+            throw new InvalidSettingException(PASSWORD_PROPERTY, "is the local mall's", ACTION);
+        }
+        if (email == null || email.isEmpty()) {
+            return null;
+        }
+        if (!EmailAddress.isValid(email)) {
+            throw new InvalidSettingException(EMAIL_PROPERTY, "is not an e-mail address", "Correct it");
+        }
+        if (password == null || !PasswordLength.Validator.isValidNew(password)) {
+            throw new InvalidSettingException(PASSWORD_PROPERTY, "is missing or has a wrong length", ACTION);
+        }
+        return new Account(new EmailAddress(email), password);
+    }
+
+    @Override
+    public void run(ApplicationArguments arguments) {
+        if (account != null) {
+            register(account);
+        }
+    }
+
+    private void register(Account wanted) {
+        var holder = members.findByEmailKey(wanted.email().key()).orElse(null);
+        if (holder != null) {
+            if (holder.role() != Role.ADMIN) {
+                log.atWarn()
+                        .addKeyValue("customerId", holder.id())
+                        .log(
+                                "winemall.admin.email belongs to a member who is not an"
+                                        + " administrator");
+            }
+            return;
+        }
+        try {
+            var hash = passwords.hash(wanted.password());
+            var administrator =
+                    registerMembers.handle(
+                            new NewMember(
+                                            wanted.email(),
+                                            NAME,
+                                            hash,
+                                            Languages.DEFAULT,
+                                            Role.ADMIN,
+                                            true)
+                                    .withLocaleAsDefault());
+            log.atInfo()
+                    .addKeyValue("customerId", administrator.id())
+                    .log("first administrator registered");
+        } catch (PasswordTooCommonException _) {
+            throw new InvalidSettingException(PASSWORD_PROPERTY, "is too easy to guess", ACTION);
+        } catch (EmailTakenException _) {
+            log.info("first administrator registered by another instance");
+        }
+    }
+
+    private record Account(EmailAddress email, Secret password) {}
+
+    /// @param email the email address of the first administrator; without it, none is registered
+    /// @param password the initial password; later changes to this setting have no effect
+    @ConfigurationProperties("winemall.admin")
+    record AdminSettings(@Nullable String email, @Nullable Secret password) {}
+}

@@ -1,0 +1,66 @@
+package com.winemall.user.member;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SecurityChange;
+import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
+import com.winemall.tokens.Role;
+import java.time.Clock;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Has notification-service tell all administrators of a change, if the change commits.
+@Component
+@Transactional(propagation = Propagation.MANDATORY)
+public class SecurityChangePublisher {
+
+    private final MemberRepository members;
+    private final MemberEventPublisher events;
+    private final Clock clock;
+
+    SecurityChangePublisher(MemberRepository members, MemberEventPublisher events, Clock clock) {
+        this.members = members;
+        this.events = events;
+        this.clock = clock;
+    }
+
+    /// [SecurityChangeMade] describes the parameters.
+    public void report(
+            SecurityChange change, CustomerId by, List<String> subjects, List<Role> roles) {
+        publish(change, by, subjects, roles, null);
+    }
+
+    /// Tells of a change to a member. An administrator who loses that role is told, too, because an
+    /// intruder would otherwise remove all others first.
+    ///
+    /// @param member the member before the change
+    public void reportAbout(Member member, SecurityChange change, CustomerId by, List<Role> roles) {
+        publish(
+                change,
+                by,
+                List.of(member.email()),
+                roles,
+                member.role() == Role.ADMIN ? member.id() : null);
+    }
+
+    private void publish(
+            SecurityChange change,
+            CustomerId by,
+            List<String> subjects,
+            List<Role> roles,
+            @Nullable CustomerId formerAdministrator) {
+        var administrator = members.findOneById(by.value()).orElseThrow(AccountDeletedException::new);
+        events.publishRequest(
+                new SecurityChangeMade(
+                        by,
+                        administrator.version(),
+                        administrator.name(),
+                        change,
+                        subjects,
+                        roles.stream().map(Role::name).toList(),
+                        formerAdministrator,
+                        clock.instant()));
+    }
+}

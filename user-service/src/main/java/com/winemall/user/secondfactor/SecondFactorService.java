@@ -1,0 +1,308 @@
+package com.winemall.user.secondfactor;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SecurityChange;
+import com.winemall.settings.LocalMall;
+import com.winemall.settings.Providers;
+import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.SecurityLog;
+import com.winemall.tokens.Role;
+import com.winemall.user.UserProblem;
+import com.winemall.user.member.AccountDeletedException;
+import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberRepository;
+import com.winemall.user.member.SecurityChangePublisher;
+import com.winemall.user.passkey.PasskeyRepository;
+import com.winemall.user.password.LoginAttemptLimiter;
+import com.winemall.user.secret.KeyCipher;
+import com.winemall.user.secret.ServiceSecret;
+import com.winemall.user.secret.ServiceSecret.Purpose;
+import com.winemall.user.session.SessionRepository;
+import com.winemall.user.staff.AccountRecovery;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.security.crypto.keygen.KeyGenerators;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// The second factors of members. Each code works only once, whether it is a recovery code or comes
+/// from the app.
+@Component
+public class SecondFactorService {
+
+    /// Wrong codes are counted per member and not per client, because an attacker who gets this far
+    /// already knows the password.
+    private static final String ANY_CLIENT = "second factor";
+
+    private static final int RECOVERY_CODES = 10;
+    private static final int RECOVERY_CODE_LENGTH = 10;
+    private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
+
+    private final AccountRecovery recovery;
+    private final SecurityChangePublisher securityChanges;
+    private final PasskeyRepository passkeys;
+    private final JdbcClient jdbc;
+    private final LoginAttemptLimiter attempts;
+    private final ServiceSecret secret;
+    private final KeyCipher cipher;
+    private final MemberRepository members;
+    private final SessionRepository sessions;
+    private final boolean isRequiredForStaff;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+    private final SecureRandom random = new SecureRandom();
+
+    SecondFactorService(
+            AccountRecovery recovery,
+            SecurityChangePublisher securityChanges,
+            PasskeyRepository passkeys,
+            JdbcClient jdbc,
+            LoginAttemptLimiter attempts,
+            ServiceSecret secret,
+            MemberRepository members,
+            SessionRepository sessions,
+            SecondFactorSettings settings,
+            Environment environment,
+            TransactionOperations transaction,
+            Clock clock) {
+        this.recovery = recovery;
+        this.securityChanges = securityChanges;
+        this.passkeys = passkeys;
+        this.jdbc = jdbc;
+        this.attempts = attempts;
+        this.secret = secret;
+        this.cipher = new KeyCipher(secret.keyFor(Purpose.SECOND_FACTORS));
+        this.members = members;
+        this.sessions = sessions;
+        this.isRequiredForStaff = settings.requiredForStaff() || isRealShop(environment);
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /// A shop with simulated payments is for demos, which log in with a password alone.
+    private static boolean isRealShop(Environment environment) {
+        return !LocalMall.isOn(environment)
+                && Providers.of(environment).payments() != Providers.Payments.SIMULATOR;
+    }
+
+    /// @param code the two-factor code, or null if none was sent
+    /// @return false if the member has no second factor
+    /// @throws ProblemException `CODE_REQUIRED`, `WRONG_SECOND_FACTOR` or `LOGIN_LOCKED`
+    public boolean verify(Member member, @Nullable Secret code) {
+        var factor = find(member.id()).filter(Factor::confirmed);
+        if (factor.isEmpty()) {
+            return false;
+        }
+        if (code == null) {
+            throw new ProblemException(
+                    UserProblem.CODE_REQUIRED,
+                    "Send the code that your app shows, or a recovery code, as `code`");
+        }
+        use(member, factor.get(), code);
+        return true;
+    }
+
+    /// Returns the role for the member's access token. If staff must have a second factor, they get
+    /// only the customer's role until they have set one up.
+    public Role roleOf(Member member) {
+        return isRequiredFor(member) && !isOn(member.id()) ? Role.CUSTOMER : member.role();
+    }
+
+    boolean isRequiredFor(Member member) {
+        return isRequiredForStaff && member.role() != Role.CUSTOMER;
+    }
+
+    public boolean isOn(CustomerId id) {
+        return find(id).filter(Factor::confirmed).isPresent();
+    }
+
+    /// Creates a second factor, which takes effect only after [#confirm].
+    ///
+    /// @return the secret for the member's app
+    /// @throws ProblemException `SECOND_FACTOR_ON` or `EMAIL_NOT_CONFIRMED`
+    byte[] enrol(Member member) {
+        // A stranger may have signed up with this address. Its owner gets the account back by
+        // resetting the password, which the stranger's second factor would prevent.
+        if (!member.emailConfirmed()) {
+            throw new ProblemException(
+                    CommonProblem.EMAIL_NOT_CONFIRMED,
+                    "Open the link in the mail that we sent you, then set up the second factor");
+        }
+        var id = member.id();
+        var bytes = KeyGenerators.secureRandom(Totp.SECRET_BYTES).generateKey();
+        int stored =
+                jdbc.sql(
+                                """
+                                insert into second_factor as factor (customer_id, secret)
+                                values (:customer, :secret)
+                                on conflict (customer_id) do update
+                                set secret = excluded.secret
+                                where not factor.confirmed
+                                """)
+                        .param("customer", id.value())
+                        .param("secret", cipher.encrypt(id.toString(), bytes))
+                        .update();
+        if (stored == 0) {
+            throw new ProblemException(
+                    UserProblem.SECOND_FACTOR_ON, "Remove it first to set up another one");
+        }
+        return bytes;
+    }
+
+    /// Puts the second factor in force, and ends the other logins and the passkeys, for which no
+    /// code was shown.
+    ///
+    /// @param loginId the caller's session ID
+    /// @return the recovery codes
+    /// @throws ProblemException `WRONG_SECOND_FACTOR`, `LOGIN_LOCKED` or `SECOND_FACTOR_ON`
+    List<String> confirm(Member member, Secret code, @Nullable String loginId) {
+        var factor = find(member.id()).orElseThrow(SecondFactorService::wrongCode);
+        if (factor.confirmed()) {
+            throw new ProblemException(
+                    UserProblem.SECOND_FACTOR_ON, "The second factor is already confirmed");
+        }
+        use(member, factor, code);
+        var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();
+        transaction.executeWithoutResult(_ -> {
+            turnOn(members.findLockedById(member.getId()).orElseThrow(AccountDeletedException::new), codes);
+            passkeys.removeAll(member.id());
+            sessions.endAllBut(loginId, member.id());
+        });
+        return codes;
+    }
+
+    private void turnOn(Member member, List<String> codes) {
+        jdbc.sql(
+                        """
+                        update second_factor
+                        set confirmed = true, recovery_codes = :codes
+                        where customer_id = :customer
+                        """)
+                .param("customer", member.id().value())
+                .param("codes", codes.stream().map(this::hash).toArray(byte[][]::new))
+                .update();
+    }
+
+    /// Removes a second factor. All logins and passkeys end if their role depends on it, and also
+    /// if an administrator removes it, because the lost phone may be logged in.
+    ///
+    /// @return whether there was one
+    boolean remove(CustomerId id, CustomerId removedBy) {
+        return transaction.execute(_ -> {
+            var member = members.findLockedById(id.value()).orElse(null);
+            if (member == null || !delete(id)) {
+                return false;
+            }
+            if (isRequiredFor(member) || !removedBy.equals(id)) {
+                passkeys.removeAll(id);
+                sessions.endAllBut(null, id);
+            }
+            if (!removedBy.equals(id)) {
+                securityChanges.reportAbout(
+                        member, SecurityChange.SECOND_FACTOR_RESET, removedBy, List.of());
+                recovery.recover(member);
+            }
+            return true;
+        });
+    }
+
+    private boolean delete(CustomerId id) {
+        return jdbc.sql("delete from second_factor where customer_id = :customer")
+                        .param("customer", id.value())
+                        .update()
+                == 1;
+    }
+
+    private void use(Member member, Factor factor, Secret typed) {
+        var code = typed.value().replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
+        attempts.check(member.email(), ANY_CLIENT);
+        boolean isRight =
+                transaction.execute(status -> {
+                    attempts.succeeded(member.email(), ANY_CLIENT);
+                    boolean used = useCode(member, factor, code) || useRecoveryCode(member, code);
+                    if (!used) {
+                        status.setRollbackOnly();
+                    }
+                    return used;
+                });
+        if (!isRight) {
+            SecurityLog.about(member.id()).log("wrong code of second factor");
+            attempts.failed(member.email(), ANY_CLIENT);
+            throw wrongCode();
+        }
+    }
+
+    private boolean useCode(Member member, Factor factor, String code) {
+        var step = Totp.stepOf(code, factor.secret(), clock.instant());
+        return step.isPresent()
+                && jdbc.sql(
+                                        """
+                                        update second_factor
+                                        set last_step = :step
+                                        where customer_id = :customer and last_step < :step
+                                        """)
+                                .param("customer", member.id().value())
+                                .param("step", step.getAsLong())
+                                .update()
+                        == 1;
+    }
+
+    private boolean useRecoveryCode(Member member, String code) {
+        return jdbc.sql(
+                                """
+                                update second_factor
+                                set recovery_codes = array_remove(recovery_codes, :code)
+                                where customer_id = :customer and :code = any(recovery_codes)
+                                """)
+                        .param("customer", member.id().value())
+                        .param("code", hash(code))
+                        .update()
+                == 1;
+    }
+
+    private Optional<Factor> find(CustomerId id) {
+        return jdbc.sql("select secret, confirmed from second_factor where customer_id = :customer")
+                .param("customer", id.value())
+                .query((row, _) ->
+                        new Factor(
+                                cipher.decrypt(id.toString(), row.getBytes("secret")),
+                                row.getBoolean("confirmed")))
+                .optional();
+    }
+
+    private String recoveryCode() {
+        return random.ints(RECOVERY_CODE_LENGTH, 0, LETTERS.length())
+                .mapToObj(letter -> LETTERS.substring(letter, letter + 1))
+                .collect(Collectors.joining());
+    }
+
+    private byte[] hash(String recoveryCode) {
+        return secret.hmac(Purpose.RECOVERY_CODES, recoveryCode);
+    }
+
+    private static ProblemException wrongCode() {
+        return new ProblemException(
+                UserProblem.WRONG_SECOND_FACTOR,
+                "Wait for the next code of your app, and try that");
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Factor(byte[] secret, boolean confirmed) {}
+
+    /// @param requiredForStaff whether staff need a second factor in a shop for demos, too. In a
+    ///   real shop they always do
+    @ConfigurationProperties("winemall.second-factor")
+    record SecondFactorSettings(@DefaultValue("false") boolean requiredForStaff) {}
+}
