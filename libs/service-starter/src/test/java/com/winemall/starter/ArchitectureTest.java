@@ -8,6 +8,8 @@ import static com.winemall.test.ArchitectureRules.ONLY_FIRST_COME_WRITES_POOLS;
 import static com.winemall.test.ArchitectureRules.ONLY_REQUEST_HANDLING_CREATES_PROBLEMS;
 import static com.winemall.test.ArchitectureRules.PACKAGES_FORM_NO_CYCLE;
 import static com.winemall.test.ArchitectureRules.ROWS_ARE_READ_AT_ONCE;
+import static com.winemall.test.ArchitectureRules.CONTROLLERS_CONTAIN_NO_SQL;
+import static com.winemall.test.ArchitectureRules.NAMES_END_IN_THEIR_ROLE;
 import static com.winemall.test.ArchitectureRules.SETTINGS_ARE_RECORDS;
 import static com.winemall.test.ArchitectureRules.SQL_NAMES_THE_COLUMNS_OF_TABLES;
 import static com.winemall.test.ArchitectureRules.THE_DOMAIN_KNOWS_NO_TECHNOLOGY;
@@ -112,6 +114,20 @@ class ArchitectureTest {
                 .hasSize(expected);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Corked", "Corks", "CorkTimer"})
+    void finds_names_without_their_role(String culprit) {
+        assertThat(violations(NAMES_END_IN_THEIR_ROLE, plantedClass("roles", culprit))).hasSize(1);
+    }
+
+    @Test
+    void finds_sql_in_a_controller() {
+        assertThat(violations(CONTROLLERS_CONTAIN_NO_SQL, planted("roles")))
+                .singleElement()
+                .asString()
+                .contains("CorkController");
+    }
+
     @Test
     void finds_settings_outside_of_records() {
         assertThat(violations(SETTINGS_ARE_RECORDS, planted("settings"))).hasSize(1);
@@ -152,7 +168,9 @@ class ArchitectureTest {
                         "ONLY_FIRST_COME_WRITES_POOLS",
                         "TIME_AND_IDS_ARE_GIVEN",
                         "NAMES_SAY_WHAT_A_THING_IS",
-                        "SETTINGS_ARE_RECORDS",
+                        "CONTROLLERS_CONTAIN_NO_SQL",
+"NAMES_END_IN_THEIR_ROLE",
+"SETTINGS_ARE_RECORDS",
                         "ROWS_ARE_READ_AT_ONCE",
                         "ENTITIES_AND_REPOSITORIES_ARE_PUBLIC",
                         "SQL_NAMES_THE_COLUMNS_OF_TABLES");
@@ -174,7 +192,9 @@ class ArchitectureTest {
         PACKAGES_FORM_NO_CYCLE.check(STARTER);
         ONLY_REQUEST_HANDLING_CREATES_PROBLEMS.check(STARTER);
         NAMES_SAY_WHAT_A_THING_IS.check(STARTER);
-        SETTINGS_ARE_RECORDS.check(STARTER);
+        CONTROLLERS_CONTAIN_NO_SQL.check(STARTER);
+NAMES_END_IN_THEIR_ROLE.check(STARTER);
+SETTINGS_ARE_RECORDS.check(STARTER);
         ROWS_ARE_READ_AT_ONCE.check(STARTER);
         SQL_NAMES_THE_COLUMNS_OF_TABLES.check(STARTER);
     }

@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.Set;
 
 /// The architecture rules of all services. Each service's `ArchitectureTest` applies them.
@@ -114,6 +115,24 @@ public final class ArchitectureRules {
                             ".*(Manager|Helper|Util|Utils|Impl|DTO|Dto|Base[A-Z].*|Abstract.*)$")
                     .allowEmptyShould(true);
 
+    /// The supertypes are patterns because library classes are not imported: ArchUnit does not know
+    /// that a `ProblemException` is a `Throwable`, or that a `LeasedJob` is a `PollingJob`.
+    @ArchTest
+    public static final ArchRule NAMES_END_IN_THEIR_ROLE =
+            CompositeArchRule.of(subtypesEndIn("Exception", ".*Exception|java.*(Throwable|Error)"))
+                    .and(subtypesEndIn("Repository", "org.springframework.data.*Repository"))
+                    .and(subtypesEndIn("Job", "com.winemall.starter.jobs.*Job"));
+
+    @ArchTest
+    public static final ArchRule CONTROLLERS_CONTAIN_NO_SQL =
+            noClasses()
+                    .that()
+                    .haveSimpleNameEndingWith("Controller")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("org.springframework.jdbc.core..")
+                    .allowEmptyShould(true);
+
     @ArchTest
     public static final ArchRule SETTINGS_ARE_RECORDS =
             noClasses()
@@ -181,6 +200,15 @@ public final class ArchitectureRules {
     private static boolean isWebException(JavaClass type) {
         return type.getPackageName().equals("com.winemall.starter.web")
                 && Exception.class.isAssignableFrom(type.reflect());
+    }
+
+    private static ArchRule subtypesEndIn(String suffix, String supertypePattern) {
+        return classes()
+                .that()
+                .areAssignableTo(nameMatching(supertypePattern))
+                .should()
+                .haveSimpleNameEndingWith(suffix)
+                .allowEmptyShould(true);
     }
 
     private static boolean usesClockOrRandom(AccessTarget target) {

@@ -1,0 +1,8 @@
+package com.winemall.planted.roles;
+
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+interface CorkController {
+
+    JdbcClient jdbc();
+}

@@ -1,0 +1,3 @@
+package com.winemall.planted.roles;
+
+class Corked extends IllegalStateException {}
