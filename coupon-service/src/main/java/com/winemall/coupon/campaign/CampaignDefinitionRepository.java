@@ -8,7 +8,8 @@ import org.springframework.data.domain.Pageable;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.repository.Repository;
 
-/// The definitions of campaigns. Change them through [CampaignRepository], which also changes their pools.
+/// The definitions of campaigns. Change them through [CampaignRepository], which also changes their
+/// pools.
 public interface CampaignDefinitionRepository extends Repository<CampaignDefinition, UUID> {
 
     Optional<CampaignDefinition> findOneById(UUID id);

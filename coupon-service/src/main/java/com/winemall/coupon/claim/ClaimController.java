@@ -34,7 +34,8 @@ class ClaimController {
     private final ClaimEntryHandler claiming;
     private final IdempotencyService idempotency;
 
-    ClaimController(ClaimService claims, ClaimEntryHandler claiming, IdempotencyService idempotency) {
+    ClaimController(
+            ClaimService claims, ClaimEntryHandler claiming, IdempotencyService idempotency) {
         this.claims = claims;
         this.claiming = claiming;
         this.idempotency = idempotency;

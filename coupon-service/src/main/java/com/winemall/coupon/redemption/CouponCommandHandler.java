@@ -26,7 +26,8 @@ public class CouponCommandHandler {
     private final CodeAttemptLimiter attempts;
     private final Clock clock;
 
-    CouponCommandHandler(RedemptionRepository redemptions, CodeAttemptLimiter attempts, Clock clock) {
+    CouponCommandHandler(
+            RedemptionRepository redemptions, CodeAttemptLimiter attempts, Clock clock) {
         this.redemptions = redemptions;
         this.attempts = attempts;
         this.clock = clock;

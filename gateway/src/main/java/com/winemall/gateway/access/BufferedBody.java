@@ -23,14 +23,16 @@ final class BufferedBody {
     private int size;
     private boolean isClosed;
 
-    /// @param quota a function that leases the given number of bytes, or throws [QuotaExceededException]
+    /// @param quota a function that leases the given number of bytes, or throws
+    ///   [QuotaExceededException]
     BufferedBody(int limit, IntFunction<Quota.Lease> quota) {
         this.limit = limit;
         this.quota = quota;
     }
 
-    /// Reads the body. The result fails with [QuotaExceededException], with [DataBufferLimitException]
-    /// beyond the limit, and with a [TimeoutException] if the whole body has not arrived in time.
+    /// Reads the body. The result fails with [QuotaExceededException], with
+    /// [DataBufferLimitException] beyond the limit, and with a [TimeoutException] if the whole body
+    /// has not arrived in time.
     ///
     /// @param length the `Content-Length` in bytes; zero for a chunked body
     Mono<Void> read(Flux<DataBuffer> pieces, int length, Duration timeout) {

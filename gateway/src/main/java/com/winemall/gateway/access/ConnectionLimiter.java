@@ -1,9 +1,9 @@
 package com.winemall.gateway.access;
 
 import com.winemall.gateway.server.Client;
+import com.winemall.gateway.server.ClientAddressResolver;
 import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.QuotaFactory;
-import com.winemall.gateway.server.ClientAddressResolver;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;
@@ -35,7 +35,8 @@ class ConnectionLimiter implements NettyServerCustomizer {
     @Override
     public HttpServer apply(HttpServer server) {
         return server.doOnChannelInit((_, channel, _) -> count(channel))
-                .childObserve(new IdleConnectionEvictor(IDLE_MAX, channel -> channel.hasAttr(DIRECT)));
+                .childObserve(
+                        new IdleConnectionEvictor(IDLE_MAX, channel -> channel.hasAttr(DIRECT)));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // nothing waits for a connection to close

@@ -46,7 +46,11 @@ class CorsResponseFilter implements WebFilter {
         cors.setAllowedMethods(List.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"));
         cors.addAllowedHeader(CorsConfiguration.ALL);
         cors.setExposedHeaders(
-                List.of("Location", "Retry-After", "Preference-Applied", RequestTracingFilter.HEADER));
+                List.of(
+                        "Location",
+                        "Retry-After",
+                        "Preference-Applied",
+                        RequestTracingFilter.HEADER));
         cors.setMaxAge(Duration.ofHours(1));
     }
 

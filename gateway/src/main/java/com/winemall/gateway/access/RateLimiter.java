@@ -12,8 +12,8 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /// A token bucket rate limiter per customer and per IP address, checked in one Redis round trip.
-/// While Redis is down or slow, each gateway falls back to [LocalTokenBucketStore] with the same limits.
-/// Thread-safe.
+/// While Redis is down or slow, each gateway falls back to [LocalTokenBucketStore] with the same
+/// limits. Thread-safe.
 @Component
 public class RateLimiter {
 

@@ -43,7 +43,8 @@ class UpstreamBulkheadFilter implements GlobalFilter, Ordered {
         var request = exchange.getRequest();
         // Authentication may have added a token to the headers, in place of a cookie or an API key.
         if (HeaderLimitFilter.areExceeded(request.getURI().toString(), request.getHeaders())) {
-            return problems.write(exchange, GatewayProblem.INVALID_REQUEST, HeaderLimitFilter.REFUSAL);
+            return problems.write(
+                    exchange, GatewayProblem.INVALID_REQUEST, HeaderLimitFilter.REFUSAL);
         }
         var client = AccessToken.clientOf(exchange);
         exchange.getAttributes().put(Client.ATTRIBUTE, client);

@@ -5,8 +5,8 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// Writes requests to one [OrderFeedClient] connection, in order and one per line. During a spike they
-/// are batched, because each message costs order-service one query. Thread-safe.
+/// Writes requests to one [OrderFeedClient] connection, in order and one per line. During a spike
+/// they are batched, because each message costs order-service one query. Thread-safe.
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
 final class FeedRequestWriter {
 

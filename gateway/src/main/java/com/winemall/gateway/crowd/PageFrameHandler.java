@@ -19,7 +19,8 @@ class PageFrameHandler {
     private final JsonMapper json;
     private final Clock clock;
 
-    PageFrameHandler(SubscriptionPublisher watches, EntryService entries, JsonMapper json, Clock clock) {
+    PageFrameHandler(
+            SubscriptionPublisher watches, EntryService entries, JsonMapper json, Clock clock) {
         this.watches = watches;
         this.entries = entries;
         this.json = json;

@@ -44,13 +44,15 @@ class CrawlerRoutes {
                 catalogue
                         .wines()
                         .filter(HtmlHeadFactory::isForSale)
-                        .map(wine -> HtmlHeadFactory.WINE.replace("{id}", wine.path("id").asString()));
+                        .map(wine ->
+                                HtmlHeadFactory.WINE.replace("{id}", wine.path("id").asString()));
         var releases =
                 catalogue
                         .releases()
                         .filter(release -> !release.path("status").asString().equals("CLOSED"))
                         .map(release ->
-                                HtmlHeadFactory.RELEASE.replace("{id}", release.path("id").asString()));
+                                HtmlHeadFactory.RELEASE.replace(
+                                        "{id}", release.path("id").asString()));
         // A change of the settings may hide the wines, so it starts a new cache.
         this.paths =
                 settings.derive(_ ->

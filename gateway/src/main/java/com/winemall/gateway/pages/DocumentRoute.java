@@ -123,7 +123,8 @@ class DocumentRoute implements DirectRoute {
 
     private Mono<Void> send(NettyExchange exchange, PageAddress address, boolean isPrivate) {
         return authenticator
-                .memberOf(PreloadRenderer.existFor(address.page()) ? AccessCookie.of(exchange) : null)
+                .memberOf(
+                        PreloadRenderer.existFor(address.page()) ? AccessCookie.of(exchange) : null)
                 .flatMap(member -> documents.of(address, exchange.headers(), member.orElse(null)))
                 .map(document -> isPrivate ? document.asPrivate() : document)
                 .flatMap(document ->

@@ -30,7 +30,13 @@ class PreloadRenderer {
     /// because winners choose one at peak load.
     private static final Map<String, List<String>> PATHS =
             Map.ofEntries(
-                    page(HtmlHeadFactory.RELEASE, RELEASE, STORY, CLOSURE, "/api/fulfilment", STORES),
+                    page(
+                            HtmlHeadFactory.RELEASE,
+                            RELEASE,
+                            STORY,
+                            CLOSURE,
+                            "/api/fulfilment",
+                            STORES),
                     page("/coupons", CLOSURE, "/api/coupon-campaigns?size=100"),
                     page("/login", CLOSURE, "/api/login-providers"),
                     page("/join", CLOSURE, "/api/login-providers"),

@@ -37,7 +37,8 @@ class WinePictureRoute {
     @Order(0)
     RouterFunction<ServerResponse> winePictures() {
         return RouterFunctions.route(
-                methods(HttpMethod.GET, HttpMethod.HEAD).and(path(HtmlHeadFactory.WINE + "/picture")),
+                methods(HttpMethod.GET, HttpMethod.HEAD)
+                        .and(path(HtmlHeadFactory.WINE + "/picture")),
                 this::redirect);
     }
 

@@ -84,7 +84,8 @@ public class LoadBalancer {
         var breaker = breakers.circuitBreaker(upstream + "@" + address.getAuthority());
         var response =
                 call.apply(address)
-                        .onErrorMap(it -> !counts(it, breaker, client), UncountedFailureException::new)
+                        .onErrorMap(
+                                it -> !counts(it, breaker, client), UncountedFailureException::new)
                         .transform(CircuitBreakerOperator.of(breaker))
                         .onErrorMap(UncountedFailureException.class, it -> it.failure);
         return attemptsLeft == 1

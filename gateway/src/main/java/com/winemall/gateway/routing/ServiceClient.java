@@ -43,7 +43,10 @@ public class ServiceClient {
     private final ServiceKeys keys;
 
     ServiceClient(
-            LoadBalancer instances, HttpClient http, ServiceTimeoutPolicy timeouts, ServiceKeys keys) {
+            LoadBalancer instances,
+            HttpClient http,
+            ServiceTimeoutPolicy timeouts,
+            ServiceKeys keys) {
         this.instances = instances;
         this.http = http;
         this.timeouts = timeouts;

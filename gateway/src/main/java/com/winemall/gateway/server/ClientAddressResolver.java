@@ -35,7 +35,8 @@ public class ClientAddressResolver {
     record Settings(@DefaultValue List<String> trustedProxies) {}
 
     ClientAddressResolver(Settings settings) {
-        this.networks = settings.trustedProxies().stream().map(ClientAddressResolver::network).toList();
+        this.networks =
+                settings.trustedProxies().stream().map(ClientAddressResolver::network).toList();
     }
 
     ConnectionInfo forwarded(ConnectionInfo connection, HttpRequest request) {

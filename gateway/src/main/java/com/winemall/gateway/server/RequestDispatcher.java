@@ -113,7 +113,8 @@ class RequestDispatcher implements NettyRouteProvider {
                     : exchange.unavailable();
         }
         log.atError()
-                .addKeyValue("traceId", exchange.responseHeaders().getFirst(RequestTracingFilter.HEADER))
+                .addKeyValue(
+                        "traceId", exchange.responseHeaders().getFirst(RequestTracingFilter.HEADER))
                 .addKeyValue("path", exchange.path())
                 .log("unexpected error", failure);
         return exchange.refuse(GatewayProblem.INTERNAL_ERROR, "The error was logged");

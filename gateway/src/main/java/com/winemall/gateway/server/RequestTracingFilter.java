@@ -62,7 +62,10 @@ public class RequestTracingFilter implements WebFilter, WebHttpHandlerBuilderCus
     }
 
     private Span start(HttpHeaders headers) {
-        return propagator.extract(headers, RequestTracingFilter::header).kind(Span.Kind.SERVER).start();
+        return propagator
+                .extract(headers, RequestTracingFilter::header)
+                .kind(Span.Kind.SERVER)
+                .start();
     }
 
     /// Returns the id that a request has until it gets a span, which a direct or refused request

@@ -22,7 +22,8 @@ class BufferedBodyTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Quota quota =
-            new QuotaFactory(new QuotaFactory.Settings(true), new SimpleMeterRegistry()).create("tiny", 12, 8);
+            new QuotaFactory(new QuotaFactory.Settings(true), new SimpleMeterRegistry())
+                    .create("tiny", 12, 8);
 
     @Test
     void a_body_holds_its_bytes_until_it_is_closed() {

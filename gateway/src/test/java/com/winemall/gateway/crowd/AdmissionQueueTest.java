@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class AdmissionQueueTest {
 
     private final AdmissionQueue queue =
-            new AdmissionQueue(new QuotaFactory(new QuotaFactory.Settings(true), new SimpleMeterRegistry()));
+            new AdmissionQueue(
+                    new QuotaFactory(new QuotaFactory.Settings(true), new SimpleMeterRegistry()));
 
     @BeforeEach
     void useUpTheBurst() {

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class ClientAddressResolverTest {
 
-    private final ClientAddressResolver proxies = new ClientAddressResolver(settings("10.0.0.0/8", "fd00::/8"));
+    private final ClientAddressResolver proxies =
+            new ClientAddressResolver(settings("10.0.0.0/8", "fd00::/8"));
 
     @Test
     void the_header_of_a_direct_client_is_ignored() throws Exception {

@@ -6,5 +6,10 @@ import org.springframework.context.annotation.Import;
 /// Serves a service's [Invariant], [Comparison] and [AuditFacts] beans to administrators and to the
 /// shop-wide audit, and its [Repair] beans to administrators.
 @AutoConfiguration
-@Import({AuditController.class, AuditQueryRunner.class, RepairController.class, RepairService.class})
+@Import({
+    AuditController.class,
+    AuditQueryRunner.class,
+    RepairController.class,
+    RepairService.class
+})
 public class AuditAutoConfiguration {}

@@ -77,8 +77,8 @@ public class AuditQueryRunner {
     }
 
     List<Map<String, @Nullable Object>> facts(AuditFacts facts, Map<String, Object> parameters) {
-        return run(
-                _ -> jdbc.sql(facts.query()).params(parameters).query(AuditQueryRunner::fact).list());
+        return run(_ ->
+                jdbc.sql(facts.query()).params(parameters).query(AuditQueryRunner::fact).list());
     }
 
     private static Map<String, @Nullable Object> fact(ResultSet row, int number)

@@ -79,7 +79,8 @@ class AdvancedClockIT {
 
         clock.advanceTo(opening);
 
-        await().atMost(WatermarkTracker.LEASE.dividedBy(2)).until(() -> watermarks.earliest() == null);
+        await().atMost(WatermarkTracker.LEASE.dividedBy(2))
+                .until(() -> watermarks.earliest() == null);
         assertThat(awaitWinners()).extracting(Admission::person).containsExactly(early);
     }
 

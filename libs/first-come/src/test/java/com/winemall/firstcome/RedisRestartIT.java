@@ -47,7 +47,8 @@ class RedisRestartIT {
     private final PoolAuditor audits;
     private final JdbcClient jdbc;
 
-    RedisRestartIT(AdmissionService service, PoolService pools, PoolAuditor audits, JdbcClient jdbc) {
+    RedisRestartIT(
+            AdmissionService service, PoolService pools, PoolAuditor audits, JdbcClient jdbc) {
         this.service = service;
         this.pools = pools;
         this.audits = audits;

@@ -98,7 +98,9 @@ class ScriptsAgainstModelIT {
                     }
                 };
         var clicks =
-                TestPools.people(3 * PoolScriptClient.CHUNK).stream().map(TestPools::arrival).toList();
+                TestPools.people(3 * PoolScriptClient.CHUNK).stream()
+                        .map(TestPools::arrival)
+                        .toList();
 
         var entered =
                 new PoolScriptClient(failing, UUID::randomUUID, FirstComeLimits.DEFAULT)

@@ -10,8 +10,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/// Provides [FailoverRedisClient] to an application that imports this class. Spring Boot builds the client from
-/// the settings `spring.data.redis`.
+/// Provides [FailoverRedisClient] to an application that imports this class. Spring Boot builds the
+/// client from the settings `spring.data.redis`.
 @Configuration(proxyBeanMethods = false)
 public class RedisConfiguration {
 
@@ -20,8 +20,8 @@ public class RedisConfiguration {
         return new FailoverRedisClient(factory);
     }
 
-    /// [FailoverRedisClient] replaces a lost connection. Commands run at most once: Lettuce's auto-reconnect
-    /// would replay pending commands, and a script could then run twice.
+    /// [FailoverRedisClient] replaces a lost connection. Commands run at most once: Lettuce's
+    /// auto-reconnect would replay pending commands, and a script could then run twice.
     @Bean
     LettuceClientOptionsBuilderCustomizer commandsAtMostOnce() {
         return options ->
@@ -34,7 +34,8 @@ public class RedisConfiguration {
     @Bean
     @Order(0)
     LettuceClientOptionsBuilderCustomizer redisCommandTimeout() {
-        return options -> options.timeoutOptions(TimeoutOptions.enabled(FailoverRedisClient.COMMAND_TIMEOUT));
+        return options ->
+                options.timeoutOptions(TimeoutOptions.enabled(FailoverRedisClient.COMMAND_TIMEOUT));
     }
 
     @Bean

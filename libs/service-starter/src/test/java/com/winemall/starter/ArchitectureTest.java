@@ -1,15 +1,15 @@
 package com.winemall.starter;
 
 import static com.winemall.test.ArchitectureRules.ADAPTERS_DO_NOT_KNOW_EACH_OTHER;
+import static com.winemall.test.ArchitectureRules.CONTROLLERS_CONTAIN_NO_SQL;
 import static com.winemall.test.ArchitectureRules.ENTITIES_AND_REPOSITORIES_ARE_PUBLIC;
 import static com.winemall.test.ArchitectureRules.FEATURES_FORM_NO_CYCLE;
+import static com.winemall.test.ArchitectureRules.NAMES_END_IN_THEIR_ROLE;
 import static com.winemall.test.ArchitectureRules.NAMES_SAY_WHAT_A_THING_IS;
 import static com.winemall.test.ArchitectureRules.ONLY_FIRST_COME_WRITES_POOLS;
 import static com.winemall.test.ArchitectureRules.ONLY_REQUEST_HANDLING_CREATES_PROBLEMS;
 import static com.winemall.test.ArchitectureRules.PACKAGES_FORM_NO_CYCLE;
 import static com.winemall.test.ArchitectureRules.ROWS_ARE_READ_AT_ONCE;
-import static com.winemall.test.ArchitectureRules.CONTROLLERS_CONTAIN_NO_SQL;
-import static com.winemall.test.ArchitectureRules.NAMES_END_IN_THEIR_ROLE;
 import static com.winemall.test.ArchitectureRules.SETTINGS_ARE_RECORDS;
 import static com.winemall.test.ArchitectureRules.SQL_NAMES_THE_COLUMNS_OF_TABLES;
 import static com.winemall.test.ArchitectureRules.THE_DOMAIN_KNOWS_NO_TECHNOLOGY;
@@ -169,8 +169,8 @@ class ArchitectureTest {
                         "TIME_AND_IDS_ARE_GIVEN",
                         "NAMES_SAY_WHAT_A_THING_IS",
                         "CONTROLLERS_CONTAIN_NO_SQL",
-"NAMES_END_IN_THEIR_ROLE",
-"SETTINGS_ARE_RECORDS",
+                        "NAMES_END_IN_THEIR_ROLE",
+                        "SETTINGS_ARE_RECORDS",
                         "ROWS_ARE_READ_AT_ONCE",
                         "ENTITIES_AND_REPOSITORIES_ARE_PUBLIC",
                         "SQL_NAMES_THE_COLUMNS_OF_TABLES");
@@ -193,8 +193,8 @@ class ArchitectureTest {
         ONLY_REQUEST_HANDLING_CREATES_PROBLEMS.check(STARTER);
         NAMES_SAY_WHAT_A_THING_IS.check(STARTER);
         CONTROLLERS_CONTAIN_NO_SQL.check(STARTER);
-NAMES_END_IN_THEIR_ROLE.check(STARTER);
-SETTINGS_ARE_RECORDS.check(STARTER);
+        NAMES_END_IN_THEIR_ROLE.check(STARTER);
+        SETTINGS_ARE_RECORDS.check(STARTER);
         ROWS_ARE_READ_AT_ONCE.check(STARTER);
         SQL_NAMES_THE_COLUMNS_OF_TABLES.check(STARTER);
     }

@@ -84,7 +84,8 @@ class DeadLetterIT {
         assertThat(found).extracting(it -> it.get("key").asString()).containsOnly(key);
         assertThat(found)
                 .extracting(it -> it.get("error").asString())
-                .anyMatch(it -> it.startsWith("MalformedMessageException: not a valid RedeemCoupon: "))
+                .anyMatch(it ->
+                        it.startsWith("MalformedMessageException: not a valid RedeemCoupon: "))
                 .contains(
                         "MalformedMessageException: coupon.commands has no message type MakeCoffee",
                         "MalformedMessageException: missing header ce_type");

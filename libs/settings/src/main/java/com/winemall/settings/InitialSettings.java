@@ -187,7 +187,8 @@ public final class InitialSettings {
         Methods {
             if (account != null) {
                 var advice = "Give the bank, the number and the holder of the account";
-                InvalidSettingException.require("winemall.ways-to-pay.account.bank", account.bank(), advice);
+                InvalidSettingException.require(
+                        "winemall.ways-to-pay.account.bank", account.bank(), advice);
                 InvalidSettingException.require(
                         "winemall.ways-to-pay.account.number", account.number(), advice);
                 InvalidSettingException.require(

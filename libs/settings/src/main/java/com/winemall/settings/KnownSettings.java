@@ -54,7 +54,8 @@ public final class KnownSettings {
     /// Validates environment variable names. Names that do not begin with `WINEMALL_` are ignored,
     /// and so are those of retired settings.
     ///
-    /// @throws InvalidSettingException if a variable is unknown; the message suggests the closest match
+    /// @throws InvalidSettingException if a variable is unknown; the message suggests the closest
+    ///   match
     public void requireKnown(Collection<String> variables) {
         var unknown =
                 variables.stream()

@@ -38,8 +38,8 @@ public record Providers(Payments payments, Identification identification, Mail m
     /// A provider that is named in its setting is used. Otherwise the one whose account is given is
     /// used. Without an account, the local mall gets the simulator and any other shop gets `NONE`.
     ///
-    /// @throws InvalidSettingException if the accounts of two payment providers are given, and neither is
-    ///   named
+    /// @throws InvalidSettingException if the accounts of two payment providers are given, and
+    ///   neither is named
     public static Providers of(Environment environment) {
         return new Providers(
                 named(environment, PAYMENTS, Payments.class).orElseGet(() -> payments(environment)),

@@ -15,7 +15,8 @@ public final class SecretRules {
 
     /// @param localValue the local mall's value, which is published in this repository
     /// @return the secret's bytes
-    /// @throws InvalidSettingException if it is missing, too short, or the local mall's in another shop
+    /// @throws InvalidSettingException if it is missing, too short, or the local mall's in another
+    ///   shop
     public static byte[] require(
             String property, @Nullable String given, String localValue, Environment environment) {
         if (given == null || given.isBlank()) {
@@ -26,7 +27,8 @@ public final class SecretRules {
                     property, "has fewer than " + LENGTH_MIN + " characters", ACTION);
         }
         if (given.equals(localValue) && !LocalMall.isOn(environment)) {
-            throw new InvalidSettingException(property, "is the published secret of the local mall", ACTION);
+            throw new InvalidSettingException(
+                    property, "is the published secret of the local mall", ACTION);
         }
         return given.getBytes(StandardCharsets.UTF_8);
     }

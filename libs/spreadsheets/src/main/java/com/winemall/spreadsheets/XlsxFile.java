@@ -109,7 +109,8 @@ final class XlsxFile {
         }
     }
 
-    /// POI collects the text of a cell before [CellCollector] can count it, so it is counted here, too.
+    /// POI collects the text of a cell before [CellCollector] can count it, so it is counted here,
+    /// too.
     private static final class LimitedSheet extends XSSFSheetXMLHandler {
 
         private long characters;

@@ -35,7 +35,11 @@ class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
     private final Clock clock;
 
     FeedbackHandler(
-            JdbcClient jdbc, IdGenerator ids, MailRepository mails, MeterRegistry meters, Clock clock) {
+            JdbcClient jdbc,
+            IdGenerator ids,
+            MailRepository mails,
+            MeterRegistry meters,
+            Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
         this.mails = mails;

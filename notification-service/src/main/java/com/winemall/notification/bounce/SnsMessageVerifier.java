@@ -62,8 +62,8 @@ class SnsMessageVerifier {
     private final SdkHttpClient http;
     private final Clock clock;
 
-    /// @throws InvalidSettingException if a simulator is configured outside the local mall: it could sign
-    ///   any message
+    /// @throws InvalidSettingException if a simulator is configured outside the local mall: it
+    ///   could sign any message
     SnsMessageVerifier(FeedbackSettings settings, Environment environment, Clock clock) {
         if (settings.endpoint() != null && !LocalMall.isOn(environment)) {
             throw new InvalidSettingException(

@@ -25,8 +25,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets administrators list and lift the suppressions of addresses. `MailClaimRepository` reads the same
-/// table to decide whether a mail may be sent.
+/// Lets administrators list and lift the suppressions of addresses. `MailClaimRepository` reads the
+/// same table to decide whether a mail may be sent.
 @RestController
 @RequestMapping("/api/notifications/suppressions")
 class SuppressionController {

@@ -94,8 +94,8 @@ public enum MailKind {
                     ALLOCATION_REMINDER,
                     COUPON_ARRIVED);
 
-    /// The kinds that `MailQuotaLimiter` never withholds. They follow from a payment or from a decision
-    /// of the merchant, or the law demands them.
+    /// The kinds that `MailQuotaLimiter` never withholds. They follow from a payment or from a
+    /// decision of the merchant, or the law demands them.
     public static final Set<MailKind> ALWAYS_SENT =
             Set.of(
                     SECURITY_NOTICE,

@@ -187,8 +187,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// It does not name the store, because that can change while the reminder waits.
     ///
     /// @param code the pick-up code; absent for a transfer
-    /// @param amount the balance to transfer, kept current by `OrderReminderRepository`; null for payment at
-    ///   pick-up and in emails stored by version 1.0.0
+    /// @param amount the balance to transfer, kept current by `OrderReminderRepository`; null for
+    ///   payment at pick-up and in emails stored by version 1.0.0
     record OfflinePaymentReminder(
             OrderId orderId,
             boolean byTransfer,
@@ -299,8 +299,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// Brings an invoice or a credit note.
     ///
     /// @param corrects the number of the invoice that this document corrects or replaces
-    /// @param attachedInvoice the document's id. `MailClaimRepository` leaves it out for an unconfirmed
-    ///   address, and the mail then has no attachment
+    /// @param attachedInvoice the document's id. `MailClaimRepository` leaves it out for an
+    ///   unconfirmed address, and the mail then has no attachment
     record InvoiceIssued(
             OrderId orderId,
             String number,

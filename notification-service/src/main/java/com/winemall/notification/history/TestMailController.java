@@ -61,7 +61,8 @@ class TestMailController {
     @RolesAllowed("ADMIN")
     @GetMapping
     MailTest lastMail() {
-        var newest = queries.list(MailQueryRepository.Filter.ofCause(CAUSE), new Paging(0, 1, null));
+        var newest =
+                queries.list(MailQueryRepository.Filter.ofCause(CAUSE), new Paging(0, 1, null));
         var last = newest.isEmpty() ? null : newest.getFirst();
         return new MailTest(provider, last, last != null && queries.isSuppressed(last.id()));
     }

@@ -9,8 +9,8 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.webhook.InvoiceWebhookPublisher;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -24,7 +24,10 @@ class InvoiceListener extends MailListener<InvoiceIssued> {
     private final MailLockRepository locks;
 
     InvoiceListener(
-            MailRepository mails, InvoiceWebhookPublisher webhooks, MailLockRepository locks, MailRetention retention) {
+            MailRepository mails,
+            InvoiceWebhookPublisher webhooks,
+            MailLockRepository locks,
+            MailRetention retention) {
         super(Topics.ORDER_INVOICES, "invoices", retention);
         this.mails = mails;
         this.webhooks = webhooks;

@@ -13,7 +13,8 @@ import org.springframework.stereotype.Component;
 @Component
 class MailGauges {
 
-    private static final MailQueryRepository.Waiting NONE = new MailQueryRepository.Waiting(0, Duration.ZERO);
+    private static final MailQueryRepository.Waiting NONE =
+            new MailQueryRepository.Waiting(0, Duration.ZERO);
 
     private final Supplier<Map<MailKind, MailQueryRepository.Waiting>> waiting;
 

@@ -66,7 +66,8 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                         %s and cause = any(:causes::text[]) and %s
                         """
                                 .formatted(
-                                        UnsentMailRepository.WITHDRAW, endsWithCause("mail", "sent_count")))
+                                        UnsentMailRepository.WITHDRAW,
+                                        endsWithCause("mail", "sent_count")))
                 .param("now", utc(clock.instant()))
                 .param("causes", texts(causes, cause -> cause))
                 .update();

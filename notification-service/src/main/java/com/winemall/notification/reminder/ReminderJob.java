@@ -9,8 +9,8 @@ import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.UnsentMailRepository;
 import com.winemall.notification.reminder.ReminderPlan.Wanted;
 import com.winemall.notification.reminder.ReminderPlan.Written;
@@ -86,7 +86,8 @@ public class ReminderJob {
     private void remind(SaleLookup release) {
         long interested = reminders.countInterested(release.id(), release.wines());
         var plan = new ReminderPlan(release, settings.timeToSend(interested), clock.instant());
-        List<ShownWine> wines = interested > 0 ? SaleContentFactory.shown(release, lookups) : List.of();
+        List<ShownWine> wines =
+                interested > 0 ? SaleContentFactory.shown(release, lookups) : List.of();
         transaction.executeWithoutResult(_ -> {
             locks.lock(MailLockRepository.Group.RELEASES);
             reminders.watch(release);

@@ -26,7 +26,8 @@ class RestockSubscriptionController {
     private final RestockSubscriptionRepository subscriptions;
     private final RestockNoticeService notices;
 
-    RestockSubscriptionController(RestockSubscriptionRepository subscriptions, RestockNoticeService notices) {
+    RestockSubscriptionController(
+            RestockSubscriptionRepository subscriptions, RestockNoticeService notices) {
         this.subscriptions = subscriptions;
         this.notices = notices;
     }

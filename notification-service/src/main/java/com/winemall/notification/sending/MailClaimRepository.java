@@ -8,9 +8,9 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailPriority;
+import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailStatus;
-import com.winemall.notification.mail.MailRepository;
 import com.winemall.notification.mail.OrderReminderRepository;
 import com.winemall.notification.mail.OutdatedMails;
 import com.winemall.notification.provider.SendResult;
@@ -37,8 +37,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 class MailClaimRepository implements RetentionPolicyProvider {
 
-    /// Claims are made every 250 ms (see [MailDeliveryJob]). Slots are assigned far enough ahead to last
-    /// until the next claim.
+    /// Claims are made every 250 ms (see [MailDeliveryJob]). Slots are assigned far enough ahead to
+    /// last until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
     /// The SQL expression for the `facts` of a mail to an unconfirmed address.

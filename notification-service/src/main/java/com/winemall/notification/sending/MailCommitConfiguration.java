@@ -26,7 +26,8 @@ class MailCommitConfiguration {
         return new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(2), 720);
     }
 
-    /// Returns false if the mail is locked or may not be sent; see [MailClaimRepository#startSending].
+    /// Returns false if the mail is locked or may not be sent; see
+    /// [MailClaimRepository#startSending].
     @Bean
     static GroupCommit<ClaimedMail, Boolean> mailStarts(MailClaimRepository mails) {
         return commits("mail-starts", mails::startSending, ClaimedMail::id);

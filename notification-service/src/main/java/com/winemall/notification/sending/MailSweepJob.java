@@ -1,7 +1,7 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.MailRecipientRepository;
+import com.winemall.notification.mail.MailStatus;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -18,7 +18,8 @@ class MailSweepJob implements PollingJob {
     private final MailClaimRepository claims;
     private final MailMetrics metrics;
 
-    MailSweepJob(MailRecipientRepository recipients, MailClaimRepository claims, MailMetrics metrics) {
+    MailSweepJob(
+            MailRecipientRepository recipients, MailClaimRepository claims, MailMetrics metrics) {
         this.recipients = recipients;
         this.claims = claims;
         this.metrics = metrics;

@@ -106,7 +106,8 @@ final class MailTemplateRenderer {
     }
 
     private static ClassPathResource resource(Language language, String file) {
-        return new ClassPathResource("/mail/" + language.code() + "/" + file, MailTemplateRenderer.class);
+        return new ClassPathResource(
+                "/mail/" + language.code() + "/" + file, MailTemplateRenderer.class);
     }
 
     /// The subject and the plain text of a [shape][TemplateOutput], with its placeholders.

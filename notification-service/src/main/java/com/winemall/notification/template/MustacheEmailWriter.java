@@ -71,7 +71,9 @@ class MustacheEmailWriter implements EmailWriter, MailPreviewRenderer {
         return language ->
                 compiled.computeIfAbsent(
                         language,
-                        _ -> new MailTemplateRenderer(language, settings.zone(), settings.currency()));
+                        _ ->
+                                new MailTemplateRenderer(
+                                        language, settings.zone(), settings.currency()));
     }
 
     @Override

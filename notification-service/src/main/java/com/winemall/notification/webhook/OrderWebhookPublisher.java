@@ -21,7 +21,8 @@ public class OrderWebhookPublisher {
     private final WebhookEndpointRepository endpoints;
     private final WebhookDeliveryRepository deliveries;
 
-    OrderWebhookPublisher(WebhookEndpointRepository endpoints, WebhookDeliveryRepository deliveries) {
+    OrderWebhookPublisher(
+            WebhookEndpointRepository endpoints, WebhookDeliveryRepository deliveries) {
         this.endpoints = endpoints;
         this.deliveries = deliveries;
     }

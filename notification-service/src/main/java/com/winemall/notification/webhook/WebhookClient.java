@@ -19,7 +19,9 @@ class WebhookClient implements AutoCloseable {
     private final Set<Integer> redirects;
 
     WebhookClient(WebhookSettings settings) {
-        this.http = new GuardedClient("webhook", settings.privateNetworks(), WebhookEndpointRepository.MAX);
+        this.http =
+                new GuardedClient(
+                        "webhook", settings.privateNetworks(), WebhookEndpointRepository.MAX);
         // The other redirects ask for a GET, which would not have the event.
         this.redirects = settings.followRedirects() ? Set.of(307, 308) : Set.of();
     }

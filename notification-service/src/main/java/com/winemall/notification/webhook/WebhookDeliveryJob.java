@@ -114,7 +114,8 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
 
     /// An endpoint that has refused one event may take the others, so it waits only for the next
     /// run of the timer.
-    private void backOff(WebhookEndpointRepository.Leased endpoint, Attempt.Result result, int earlierFailures) {
+    private void backOff(
+            WebhookEndpointRepository.Leased endpoint, Attempt.Result result, int earlierFailures) {
         var until =
                 result == Attempt.Result.REFUSED
                         ? Instant.EPOCH
@@ -131,7 +132,8 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
         }
     }
 
-    private Attempt.Result deliver(WebhookEndpointRepository.Leased endpoint, WebhookDelivery delivery) {
+    private Attempt.Result deliver(
+            WebhookEndpointRepository.Leased endpoint, WebhookDelivery delivery) {
         var attempt =
                 endpoint.secrets().isEmpty()
                         ? Attempt.unanswered(Attempt.Result.SECRET_UNREADABLE)

@@ -124,7 +124,9 @@ class WebhookEndpointController {
             if (!endpoints.add(id, body, secret)) {
                 throw new ProblemException(
                         NotificationProblem.TOO_MANY_WEBHOOKS,
-                        "A shop can have " + WebhookEndpointRepository.MAX + " webhooks; delete one first");
+                        "A shop can have "
+                                + WebhookEndpointRepository.MAX
+                                + " webhooks; delete one first");
             }
             tellAdministrators(SecurityChange.WEBHOOK_ADDED, id, caller);
         });

@@ -48,7 +48,11 @@ class InvoiceMailsIT {
     private final MailResendRepository resends;
     private final JdbcClient jdbc;
 
-    InvoiceMailsIT(MailSending sending, MailQueryRepository queries, MailResendRepository resends, JdbcClient jdbc) {
+    InvoiceMailsIT(
+            MailSending sending,
+            MailQueryRepository queries,
+            MailResendRepository resends,
+            JdbcClient jdbc) {
         this.sending = sending;
         this.queries = queries;
         this.resends = resends;

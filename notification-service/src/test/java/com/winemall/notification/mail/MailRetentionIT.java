@@ -130,7 +130,9 @@ class MailRetentionIT {
                         about("order", 1, new Customer(customer)),
                         about("other", 1, new Customer(other))));
 
-        var own = database.queries.list(MailQueryRepository.Filter.of(customer), new Paging(0, 10, null));
+        var own =
+                database.queries.list(
+                        MailQueryRepository.Filter.of(customer), new Paging(0, 10, null));
 
         assertThat(own)
                 .extracting(MailSummary::cause)

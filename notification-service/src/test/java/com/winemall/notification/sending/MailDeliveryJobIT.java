@@ -571,7 +571,8 @@ class MailDeliveryJobIT {
                 });
         assertThat(
                         database.queries.list(
-                                new MailQueryRepository.Filter(null, "Cellar@Example.com", null, null),
+                                new MailQueryRepository.Filter(
+                                        null, "Cellar@Example.com", null, null),
                                 new Paging(0, 10, null)))
                 .hasSize(1);
     }

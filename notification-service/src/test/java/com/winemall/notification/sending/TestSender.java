@@ -79,7 +79,10 @@ final class TestSender implements AutoCloseable {
     }
 
     static TestSender start(
-            MailDatabase database, MailClaimRepository mails, EmailGateway gateway, MailSettings settings) {
+            MailDatabase database,
+            MailClaimRepository mails,
+            EmailGateway gateway,
+            MailSettings settings) {
         return new TestSender(database, mails, TestEmails.WRITER, gateway, settings);
     }
 

@@ -107,7 +107,8 @@ class UnsubscribeLinkServiceTest {
         var settings = withSecret(value);
 
         assertThatThrownBy(() ->
-                        new UnsubscribeLinkService(settings, TestSettings.SHOP, new MockEnvironment()))
+                        new UnsubscribeLinkService(
+                                settings, TestSettings.SHOP, new MockEnvironment()))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageStartingWith("winemall.mail.unsubscribe.secret");
     }
@@ -122,7 +123,8 @@ class UnsubscribeLinkServiceTest {
         assertThatCode(() -> new UnsubscribeLinkService(settings, TestSettings.SHOP, local))
                 .doesNotThrowAnyException();
         assertThatThrownBy(() ->
-                        new UnsubscribeLinkService(settings, TestSettings.SHOP, new MockEnvironment()))
+                        new UnsubscribeLinkService(
+                                settings, TestSettings.SHOP, new MockEnvironment()))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("local mall")
                 .hasMessageNotContaining(secret);

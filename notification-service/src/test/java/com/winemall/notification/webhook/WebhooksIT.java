@@ -50,7 +50,8 @@ class WebhooksIT {
     private final Receiver receiver = new Receiver();
     private final Secret secret = WebhookSigner.newSecret();
     private final WebhookEndpointRepository endpoints = endpointsWith(OLD_KEY);
-    private final WebhookDeliveryRepository deliveries = new WebhookDeliveryRepository(database.jdbc, JsonMapper.shared(), clock);
+    private final WebhookDeliveryRepository deliveries =
+            new WebhookDeliveryRepository(database.jdbc, JsonMapper.shared(), clock);
     private final OrderWebhookPublisher orders = new OrderWebhookPublisher(endpoints, deliveries);
     private final WebhookClient client = new WebhookClient(new WebhookSettings(LOOPBACK, false));
     private final WebhookDeliveryJob sender =

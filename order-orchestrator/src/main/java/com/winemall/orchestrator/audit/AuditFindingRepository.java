@@ -137,7 +137,9 @@ class AuditFindingRepository {
 
     /// Returns the findings that are open or acknowledged.
     List<Finding> unresolved() {
-        return jdbc.sql(SELECT + "and resolved_at is null").query(AuditFindingRepository::read).list();
+        return jdbc.sql(SELECT + "and resolved_at is null")
+                .query(AuditFindingRepository::read)
+                .list();
     }
 
     Doubts doubts(Set<NoticedDataLoss> audited) {

@@ -49,7 +49,9 @@ class AuditResultHandler {
         List<Check> judged = new ArrayList<>(findings.record(scope, checks));
         progress.advance(scope, checks);
         Set<NoticedDataLoss> audited =
-                AuditCheckpointRepository.nameAllOrdersInDoubt(checks) ? scope.dataLosses() : Set.of();
+                AuditCheckpointRepository.nameAllOrdersInDoubt(checks)
+                        ? scope.dataLosses()
+                        : Set.of();
         try {
             clients.withToken(DoubtsApi.class, ShopService.ORDERS, authorization)
                     .replace(findings.doubts(audited));

@@ -30,7 +30,8 @@ class AuditTokenClient {
     private final Settings settings;
     private final ServiceClientFactory clients;
 
-    /// @throws InvalidSettingException if audits are scheduled and the secret is missing or too weak
+    /// @throws InvalidSettingException if audits are scheduled and the secret is missing or too
+    ///   weak
     AuditTokenClient(
             Clock clock,
             Settings settings,

@@ -54,7 +54,8 @@ class FindingController {
     private final RepairClient repairs;
     private final AuditResultRepository results;
 
-    FindingController(AuditFindingRepository findings, RepairClient repairs, AuditResultRepository results) {
+    FindingController(
+            AuditFindingRepository findings, RepairClient repairs, AuditResultRepository results) {
         this.findings = findings;
         this.repairs = repairs;
         this.results = results;

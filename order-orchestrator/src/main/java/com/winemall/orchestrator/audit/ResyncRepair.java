@@ -38,7 +38,10 @@ class ResyncRepair implements Repair {
     private final AuditFindingRepository findings;
     private final MessageRecoveryService sagas;
 
-    ResyncRepair(ServiceClientFactory clients, AuditFindingRepository findings, MessageRecoveryService sagas) {
+    ResyncRepair(
+            ServiceClientFactory clients,
+            AuditFindingRepository findings,
+            MessageRecoveryService sagas) {
         this.clients = clients;
         this.findings = findings;
         this.sagas = sagas;

@@ -104,7 +104,9 @@ class ShopAudit {
             int pageSize,
             Duration lag,
             IntConsumer percentDone) {
-        var steps = new AuditProgressTracker(SERVICES.size() + ReadModelRule.ALL.size() + 1, percentDone);
+        var steps =
+                new AuditProgressTracker(
+                        SERVICES.size() + ReadModelRule.ALL.size() + 1, percentDone);
         List<Check> checks = new ArrayList<>();
         Set<UUID> changed = new HashSet<>();
         for (var service : SERVICES) {

@@ -40,7 +40,10 @@ class LostSagaDetector implements Comparison {
     private final JsonMapper json;
 
     LostSagaDetector(
-            DataLossService dataLosses, PlacementReplayReader placements, JdbcClient jdbc, JsonMapper json) {
+            DataLossService dataLosses,
+            PlacementReplayReader placements,
+            JdbcClient jdbc,
+            JsonMapper json) {
         this.dataLosses = dataLosses;
         this.placements = placements;
         this.jdbc = jdbc;

@@ -22,7 +22,8 @@ public class MessageRecoveryService {
     private final Decider decider;
     private final Outbox outbox;
 
-    MessageRecoveryService(SagaRepository sagas, SagaQueryRepository queries, Decider decider, Outbox outbox) {
+    MessageRecoveryService(
+            SagaRepository sagas, SagaQueryRepository queries, Decider decider, Outbox outbox) {
         this.sagas = sagas;
         this.queries = queries;
         this.decider = decider;

@@ -20,7 +20,11 @@ public class OperatorHandler {
     private final Clock clock;
 
     OperatorHandler(
-            SagaHandler handler, SagaQueryRepository queries, Decider decider, Outbox outbox, Clock clock) {
+            SagaHandler handler,
+            SagaQueryRepository queries,
+            Decider decider,
+            Outbox outbox,
+            Clock clock) {
         this.handler = handler;
         this.queries = queries;
         this.decider = decider;

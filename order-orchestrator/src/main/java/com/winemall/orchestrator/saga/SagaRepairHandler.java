@@ -34,7 +34,11 @@ public class SagaRepairHandler {
     private final Clock clock;
 
     SagaRepairHandler(
-            SagaRepository sagas, OperatorHandler operators, Decider decider, SagaTimes times, Clock clock) {
+            SagaRepository sagas,
+            OperatorHandler operators,
+            Decider decider,
+            SagaTimes times,
+            Clock clock) {
         this.sagas = sagas;
         this.operators = operators;
         this.decider = decider;

@@ -32,7 +32,11 @@ class SagaTimeoutJob implements PollingJob {
     private final Outbox outbox;
     private final ResendWatermark watermark;
 
-    SagaTimeoutJob(SagaRepository sagas, SagaHandler handler, Outbox outbox, ResendWatermarkFactory watermarks) {
+    SagaTimeoutJob(
+            SagaRepository sagas,
+            SagaHandler handler,
+            Outbox outbox,
+            ResendWatermarkFactory watermarks) {
         this.sagas = sagas;
         this.handler = handler;
         this.outbox = outbox;

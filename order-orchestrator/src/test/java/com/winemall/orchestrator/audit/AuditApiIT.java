@@ -35,7 +35,8 @@ class AuditApiIT {
     AuditApiIT(TestClock clock, RestClient.Builder http, @LocalServerPort int port) {
         this.clock = clock;
         this.clients =
-                new ServiceClientFactory(_ -> Instances.valueOf("http://127.0.0.1:" + port), "key", http);
+                new ServiceClientFactory(
+                        _ -> Instances.valueOf("http://127.0.0.1:" + port), "key", http);
     }
 
     @ParameterizedTest

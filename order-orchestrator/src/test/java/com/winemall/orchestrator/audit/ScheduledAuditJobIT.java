@@ -329,7 +329,9 @@ class ScheduledAuditJobIT {
 
         assertThat(jobs.claim(true, QUIET)).isEmpty();
         jobs.finish(first, INTERVAL);
-        assertThat(jobs.claim(true, QUIET)).map(AuditLeaseRepository.Job::kind).contains(AuditKind.CHANGES);
+        assertThat(jobs.claim(true, QUIET))
+                .map(AuditLeaseRepository.Job::kind)
+                .contains(AuditKind.CHANGES);
     }
 
     @Test

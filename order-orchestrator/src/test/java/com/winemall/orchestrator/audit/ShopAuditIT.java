@@ -54,7 +54,11 @@ class ShopAuditIT {
     private final OtherServices mall;
     private FakeServices services;
 
-    ShopAuditIT(TestClock clock, SagaFactReader sagas, AuditCheckpointRepository progress, AuditFindingRepository findings) {
+    ShopAuditIT(
+            TestClock clock,
+            SagaFactReader sagas,
+            AuditCheckpointRepository progress,
+            AuditFindingRepository findings) {
         this.clock = clock;
         this.sagas = sagas;
         this.progress = progress;

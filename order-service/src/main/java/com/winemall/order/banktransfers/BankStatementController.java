@@ -27,7 +27,9 @@ class BankStatementController {
     private final CurrentSettings settings;
 
     BankStatementController(
-            UploadStatementHandler uploading, ColumnChoiceService choices, CurrentSettings settings) {
+            UploadStatementHandler uploading,
+            ColumnChoiceService choices,
+            CurrentSettings settings) {
         this.uploading = uploading;
         this.choices = choices;
         this.settings = settings;

@@ -30,7 +30,10 @@ class BankTransferViewAssembler {
     private final Clock clock;
 
     BankTransferViewAssembler(
-            BankTransferRepository transfers, OrderMatcher matcher, SeparationOfDuties duties, Clock clock) {
+            BankTransferRepository transfers,
+            OrderMatcher matcher,
+            SeparationOfDuties duties,
+            Clock clock) {
         this.transfers = transfers;
         this.matcher = matcher;
         this.duties = duties;

@@ -25,7 +25,8 @@ final class DuplicateTrackingNumberDetector {
     private final Map<String, List<Order>> orders = new HashMap<>();
 
     /// Looks up the orders that were sent under these numbers.
-    DuplicateTrackingNumberDetector(OrderListRepository list, Collection<String> numbers, Instant now) {
+    DuplicateTrackingNumberDetector(
+            OrderListRepository list, Collection<String> numbers, Instant now) {
         var plain = numbers.stream().map(TrackingNumbers::plain).collect(Collectors.toSet());
         for (var order : list.sentUnder(plain, now.minus(REMEMBERED_FOR))) {
             if (order.handover().shipment() != null) {

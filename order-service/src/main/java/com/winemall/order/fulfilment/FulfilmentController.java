@@ -47,7 +47,9 @@ class FulfilmentController {
     private final Supplier<OrderSettings> settings;
 
     FulfilmentController(
-            OrderChangeService batches, CheckoutGroupCommitter checkouts, Supplier<OrderSettings> settings) {
+            OrderChangeService batches,
+            CheckoutGroupCommitter checkouts,
+            Supplier<OrderSettings> settings) {
         this.batches = batches;
         this.checkouts = checkouts;
         this.settings = settings;

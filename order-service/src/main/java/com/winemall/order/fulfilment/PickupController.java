@@ -55,7 +55,9 @@ class PickupController {
     private final FindReadyOrdersHandler finding;
 
     PickupController(
-            OrderChangeService batches, RecordMoneyHandler recording, FindReadyOrdersHandler finding) {
+            OrderChangeService batches,
+            RecordMoneyHandler recording,
+            FindReadyOrdersHandler finding) {
         this.batches = batches;
         this.recording = recording;
         this.finding = finding;

@@ -1,10 +1,10 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.OrderWatcherRegistry;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules;
@@ -23,7 +23,10 @@ class RecordMoneyHandler {
     private final ResponseTimeoutPolicy timeouts;
 
     RecordMoneyHandler(
-            OrderRepository orders, OrderChangeService batches, OrderWatcherRegistry watchers, ResponseTimeoutPolicy timeouts) {
+            OrderRepository orders,
+            OrderChangeService batches,
+            OrderWatcherRegistry watchers,
+            ResponseTimeoutPolicy timeouts) {
         this.orders = orders;
         this.batches = batches;
         this.watchers = watchers;

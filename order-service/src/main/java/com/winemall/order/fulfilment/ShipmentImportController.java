@@ -176,7 +176,10 @@ class ShipmentImportController {
     /// A file adds parcels to those that an order has. It never replaces a parcel or restores a
     /// number that staff have withdrawn, because the file may be an old one.
     private Result ship(
-            LockedOrder locked, String carrier, List<String> numbers, DuplicateTrackingNumberDetector used) {
+            LockedOrder locked,
+            String carrier,
+            List<String> numbers,
+            DuplicateTrackingNumberDetector used) {
         var order = locked.order();
         if (duties.barsCallerFrom(order.customerId())) {
             return Result.OWN_ORDER;

@@ -68,7 +68,10 @@ class InvoiceAudit {
     }
 
     private record Sums(
-            InvoiceStateReader states, InvoiceRepository invoices, InvoiceTaskRepository tasks, ChangeNumberRepository changes) {
+            InvoiceStateReader states,
+            InvoiceRepository invoices,
+            InvoiceTaskRepository tasks,
+            ChangeNumberRepository changes) {
 
         List<Violation> violations(@Nullable Set<UUID> ids) {
             var invoicing = states.storedSettings().invoices();

@@ -133,7 +133,9 @@ class InvoiceIssuer {
                                 state.issued(),
                                 shop,
                                 today,
-                                () -> InvoiceRepository.number(series, invoices.nextNumberOf(series)));
+                                () ->
+                                        InvoiceRepository.number(
+                                                series, invoices.nextNumberOf(series)));
         for (var document : due) {
             var event = event(order, document.content(), now);
             invoices.insert(event, document, renderer.render(document.content()), keptUntil);

@@ -141,7 +141,10 @@ class InvoiceJob extends Worker {
         if (read.isEmpty()) {
             return false;
         }
-        var changed = read.stream().map(ChangeNumberRepository.Change::orderId).collect(Collectors.toSet());
+        var changed =
+                read.stream()
+                        .map(ChangeNumberRepository.Change::orderId)
+                        .collect(Collectors.toSet());
         tasks.add(states.bookedSums(changed, settings.get().invoices()).keySet(), clock.instant());
         tasks.moveCursor(read.getLast().number());
         return true;

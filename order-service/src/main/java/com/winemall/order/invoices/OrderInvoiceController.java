@@ -135,7 +135,10 @@ class OrderInvoiceController {
     @GetMapping("/api/billing-addresses/latest")
     LatestBillingAddress latestBillingAddress(Caller caller) {
         return new LatestBillingAddress(
-                addresses.latestOf(caller.id()).map(BillingAddressRepository.Stored::address).orElse(null));
+                addresses
+                        .latestOf(caller.id())
+                        .map(BillingAddressRepository.Stored::address)
+                        .orElse(null));
     }
 
     private Order order(Caller caller, UUID id, boolean isStaff) {

@@ -23,7 +23,10 @@ public class CancelOrderHandler {
     private final OrderWatcherRegistry watchers;
     private final ResponseTimeoutPolicy timeouts;
 
-    CancelOrderHandler(OrderChangeService batches, OrderWatcherRegistry watchers, ResponseTimeoutPolicy timeouts) {
+    CancelOrderHandler(
+            OrderChangeService batches,
+            OrderWatcherRegistry watchers,
+            ResponseTimeoutPolicy timeouts) {
         this.batches = batches;
         this.watchers = watchers;
         this.timeouts = timeouts;
@@ -51,7 +54,8 @@ public class CancelOrderHandler {
         return outcome;
     }
 
-    /// Waits until the order has another status, but at most for [ResponseTimeoutPolicy#cancellation].
+    /// Waits until the order has another status, but at most for
+    /// [ResponseTimeoutPolicy#cancellation].
     public void awaitPayment(Order order) {
         watchers.await(order, it -> it.status() != order.status(), timeouts.cancellation());
     }

@@ -26,9 +26,7 @@ class OrderChangePublisher implements ChannelListener {
     private final String self;
 
     OrderChangePublisher(
-            PostgresPubSub notifications,
-            List<OrderChangeListener> listeners,
-            IdGenerator ids) {
+            PostgresPubSub notifications, List<OrderChangeListener> listeners, IdGenerator ids) {
         this.notifications = notifications;
         this.listeners = listeners;
         this.self = ids.next().toString();

@@ -1,8 +1,8 @@
 package com.winemall.order.payments;
 
-import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.CheckoutGroupCommitter;
 import com.winemall.order.orders.OrderWatcherRegistry;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PayOrder;

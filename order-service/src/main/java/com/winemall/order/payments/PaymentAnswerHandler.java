@@ -31,8 +31,8 @@ class PaymentAnswerHandler {
 
     /// @param asked the payment as it was when the provider was called
     /// @return the order after the commit; empty if the answer came too late to apply
-    /// @throws GroupCommit.OverloadedException if too many are waiting; the payment is due again when its
-    ///   lease ends
+    /// @throws GroupCommit.OverloadedException if too many are waiting; the payment is due again
+    ///   when its lease ends
     Optional<Order> handle(Payment asked, Answer answer) {
         return checkouts.applyAnswer(asked.orderId(), it -> apply(it, asked, answer));
     }

@@ -27,7 +27,8 @@ class PaymentGauges {
 
     private final Supplier<List<UnderWay>> latest;
 
-    PaymentGauges(PaymentRepository payments, Clock clock, GaugePoller gauges, MeterRegistry meters) {
+    PaymentGauges(
+            PaymentRepository payments, Clock clock, GaugePoller gauges, MeterRegistry meters) {
         this.latest = gauges.poll(Duration.ofSeconds(5), List.of(), payments::underWay);
         this.clock = clock;
         for (var status : AT_THE_PROVIDER) {

@@ -47,7 +47,11 @@ public class RunSaleHandler {
     private final Clock clock;
 
     RunSaleHandler(
-            SaleChangeService changes, SaleRepository sales, PoolService pools, ResponseTimeoutPolicy timeouts, Clock clock) {
+            SaleChangeService changes,
+            SaleRepository sales,
+            PoolService pools,
+            ResponseTimeoutPolicy timeouts,
+            Clock clock) {
         this.changes = changes;
         this.sales = sales;
         this.pools = pools;

@@ -177,7 +177,8 @@ class OfflinePaymentIT {
     }
 
     @Test
-    void a_part_of_a_transfer_is_a_task_once_its_order_has_ended(@Autowired InMemoryMemberClient members) {
+    void a_part_of_a_transfer_is_a_task_once_its_order_has_ended(
+            @Autowired InMemoryMemberClient members) {
         members.add(shop.customer.id(), "Kim", true);
         var order = shop.accepted();
         choose(order, "TRANSFER", shop.newCustomer()).expect(404);

@@ -281,7 +281,9 @@ class InvoiceIT {
                     () -> {
                         for (var order : orders) {
                             await().atMost(FIRST_RENDERING)
-                                    .until(() -> issuer.handle(new InvoiceTaskRepository.Task(order, 0, 0)));
+                                    .until(() ->
+                                            issuer.handle(
+                                                    new InvoiceTaskRepository.Task(order, 0, 0)));
                         }
                     };
             Stream.generate(() -> CompletableFuture.runAsync(issueAll, Thread::startVirtualThread))
@@ -562,7 +564,8 @@ class InvoiceIT {
 
     /// The clock is not advanced by years, because all tests share it.
     private void tidy(InvoiceRetention retention, Duration later) {
-        new HousekeepingJob(List.of(), jdbc, Clock.offset(TestClock.RUNNING, later)).tidy(retention);
+        new HousekeepingJob(List.of(), jdbc, Clock.offset(TestClock.RUNNING, later))
+                .tidy(retention);
     }
 
     /// In a real shop, the audit between two losses takes at least ten seconds of this clock.

@@ -30,7 +30,8 @@ class OrderLimitPolicyIT {
     private final TransactionOperations transaction;
     private final OrderLimitPolicy limits;
 
-    OrderLimitPolicyIT(JdbcClient jdbc, TransactionOperations transaction, OrderLimitPolicy limits) {
+    OrderLimitPolicyIT(
+            JdbcClient jdbc, TransactionOperations transaction, OrderLimitPolicy limits) {
         this.jdbc = jdbc;
         this.transaction = transaction;
         this.limits = limits;

@@ -100,7 +100,8 @@ class UnpaidOrdersIT {
     }
 
     @Test
-    void cases_count_with_their_bottles_in_the_limit_and_in_the_export(@Autowired PackSizeRepository sizes) {
+    void cases_count_with_their_bottles_in_the_limit_and_in_the_export(
+            @Autowired PackSizeRepository sizes) {
         var wine = new ProductId(UUID.randomUUID());
         try (TestTopic<ProductEvent> products = TestTopic.open(Topics.PRODUCT_EVENTS)) {
             products.send(new ProductEvent.PackSizeChanged(wine, 2, 6));

@@ -53,7 +53,11 @@ class BallotIT {
     @AutoClose private final Merchant merchant;
     @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
 
-    BallotIT(@LocalServerPort int port, JdbcClient jdbc, HeldBeacon beacon, BallotRepository ballots) {
+    BallotIT(
+            @LocalServerPort int port,
+            JdbcClient jdbc,
+            HeldBeacon beacon,
+            BallotRepository ballots) {
         this.jdbc = jdbc;
         this.beacon = beacon;
         this.ballots = ballots;

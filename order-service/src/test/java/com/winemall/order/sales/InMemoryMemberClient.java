@@ -2,9 +2,9 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
-import com.winemall.order.shop.MemberDirectoryClient;
 import com.winemall.order.shop.MemberClient;
 import com.winemall.order.shop.MemberClient.Member;
+import com.winemall.order.shop.MemberDirectoryClient;
 import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
 import java.util.Collection;

@@ -231,7 +231,8 @@ class DataLossGateIT {
 
     @Test
     void a_new_instance_knows_the_data_losses_of_other_services_before_its_first_request(
-            @Autowired DataLossService own, @Autowired HeartbeatTopicClient published) throws Exception {
+            @Autowired DataLossService own, @Autowired HeartbeatTopicClient published)
+            throws Exception {
         var starting = new DataLossGate(own, published);
         publish("product-service", true);
         try {

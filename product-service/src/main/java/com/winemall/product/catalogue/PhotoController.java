@@ -117,7 +117,9 @@ class PhotoController {
                     if (all.size() > PhotoRepository.MAX) {
                         throw new ProblemException(
                                 ProductProblem.TOO_MANY_PHOTOS,
-                                "A wine can have " + PhotoRepository.MAX + " photos. Remove one first");
+                                "A wine can have "
+                                        + PhotoRepository.MAX
+                                        + " photos. Remove one first");
                     }
                     return all;
                 });

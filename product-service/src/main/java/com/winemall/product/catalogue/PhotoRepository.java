@@ -22,7 +22,8 @@ class PhotoRepository {
     private final ProductPhotoRepository rows;
     private final IdGenerator ids;
 
-    PhotoRepository(CatalogueEntryRepository entries, ProductPhotoRepository rows, IdGenerator ids) {
+    PhotoRepository(
+            CatalogueEntryRepository entries, ProductPhotoRepository rows, IdGenerator ids) {
         this.entries = entries;
         this.rows = rows;
         this.ids = ids;

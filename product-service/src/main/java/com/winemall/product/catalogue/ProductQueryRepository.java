@@ -50,7 +50,8 @@ public class ProductQueryRepository {
 
     /// After a price cut, the former price that is shown is the lowest at which the product was
     /// sold in the period before the cut, including prices in sales. The law forbids showing a
-    /// higher one. There is no cut unless one of these prices was established: see [FormerPriceRepository].
+    /// higher one. There is no cut unless one of these prices was established: see
+    /// [FormerPriceRepository].
     private static final String PRODUCTS =
             """
             select p.id, p.title, %s, s.waiting, s.for_sale,

@@ -60,7 +60,8 @@ public class ProductWriter {
         repository.addInitialStock(products, now);
     }
 
-    /// Gives new values to products that [ProductRowRepository#lock] has read. Their stock is not affected.
+    /// Gives new values to products that [ProductRowRepository#lock] has read. Their stock is not
+    /// affected.
     ///
     /// @throws ProblemException if another product has that `sku`, or if the change would make
     ///   another wine of one that is offered or ordered

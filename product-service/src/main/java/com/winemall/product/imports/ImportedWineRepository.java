@@ -33,7 +33,8 @@ class ImportedWineRepository {
     private final JdbcClient jdbc;
     private final ProductRowRepository rows;
 
-    ImportedWineRepository(ProductUsageRepository usage, JdbcClient jdbc, ProductRowRepository rows) {
+    ImportedWineRepository(
+            ProductUsageRepository usage, JdbcClient jdbc, ProductRowRepository rows) {
         this.usage = usage;
         this.jdbc = jdbc;
         this.rows = rows;

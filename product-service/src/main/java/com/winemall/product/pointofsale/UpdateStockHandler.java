@@ -5,11 +5,11 @@ import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.pointofsale.WineMatcher.Candidate;
-import com.winemall.product.pointofsale.WineMatcher.Match;
 import com.winemall.product.pointofsale.StockUpdateResult.Outcome;
 import com.winemall.product.pointofsale.StockUpdateResult.StockLineResult;
 import com.winemall.product.pointofsale.StockUpdateResult.WineStockChange;
+import com.winemall.product.pointofsale.WineMatcher.Candidate;
+import com.winemall.product.pointofsale.WineMatcher.Match;
 import com.winemall.product.stock.CorrectStockHandler;
 import com.winemall.product.stock.CounterSaleSources;
 import com.winemall.product.stock.MovementAuthorRepository;

@@ -17,7 +17,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Receives the supplier's delivery notices. [SignatureVerificationAdvice] has verified their signatures.
+/// Receives the supplier's delivery notices. [SignatureVerificationAdvice] has verified their
+/// signatures.
 @RestController
 class DeliveryController {
 

@@ -3,8 +3,8 @@ package com.winemall.product.search;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.EnteredNameRepository;
+import com.winemall.product.vocabulary.TermCache;
 import com.winemall.product.vocabulary.TermKind;
 import com.winemall.product.vocabulary.TermList;
 import com.winemall.settings.CurrentSettings;
@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Turns the words and filters of a search into SQL. Lists and [FacetRepository] both use it, so that the
-/// number beside a choice is the number of wines that the choice then shows.
+/// Turns the words and filters of a search into SQL. Lists and [FacetRepository] both use it, so
+/// that the number beside a choice is the number of wines that the choice then shows.
 @Component
 class ProductFilterBuilder {
 
-    /// Applies the availability rule of [ProductQueryRepository] without counting the units, which is
-    /// faster for many products.
+    /// Applies the availability rule of [ProductQueryRepository] without counting the units, which
+    /// is faster for many products.
     private static final String IS_AVAILABLE =
             """
             case
@@ -53,7 +53,10 @@ class ProductFilterBuilder {
     private final CurrentSettings settings;
 
     ProductFilterBuilder(
-            SearchIndexRepository index, EnteredNameRepository entered, TermCache terms, CurrentSettings settings) {
+            SearchIndexRepository index,
+            EnteredNameRepository entered,
+            TermCache terms,
+            CurrentSettings settings) {
         this.index = index;
         this.entered = entered;
         this.terms = terms;

@@ -52,7 +52,8 @@ class ProductSearchRepository {
     private final ProductFilterBuilder filters;
     private final ProductQueryRepository queries;
 
-    ProductSearchRepository(JdbcClient jdbc, ProductFilterBuilder filters, ProductQueryRepository queries) {
+    ProductSearchRepository(
+            JdbcClient jdbc, ProductFilterBuilder filters, ProductQueryRepository queries) {
         this.jdbc = jdbc;
         this.filters = filters;
         this.queries = queries;

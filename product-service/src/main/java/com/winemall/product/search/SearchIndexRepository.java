@@ -46,7 +46,8 @@ class SearchIndexRepository {
         if (!exact.isEmpty()) {
             return new Matches(exact, Matches.Kind.EXACT);
         }
-        var split = CompoundSplitter.split(words, known(CompoundSplitter.candidates(words), statuses));
+        var split =
+                CompoundSplitter.split(words, known(CompoundSplitter.candidates(words), statuses));
         boolean isCompound = !split.equals(words);
         exact = isCompound ? withAll(split, false, statuses) : exact;
         if (!exact.isEmpty()) {

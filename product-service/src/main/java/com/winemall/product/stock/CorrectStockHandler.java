@@ -18,7 +18,8 @@ public class CorrectStockHandler {
     private final StockChangeService changes;
     private final IdGenerator ids;
 
-    CorrectStockHandler(MovementAuthorRepository authors, StockChangeService changes, IdGenerator ids) {
+    CorrectStockHandler(
+            MovementAuthorRepository authors, StockChangeService changes, IdGenerator ids) {
         this.authors = authors;
         this.changes = changes;
         this.ids = ids;

@@ -20,7 +20,8 @@ public class ReceiveStockHandler {
     private final StockChangeService changes;
     private final OfferItemRepository items;
 
-    ReceiveStockHandler(StockRepository stocks, StockChangeService changes, OfferItemRepository items) {
+    ReceiveStockHandler(
+            StockRepository stocks, StockChangeService changes, OfferItemRepository items) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

@@ -20,7 +20,10 @@ public class RestoreStockHandler {
     private final Clock clock;
 
     RestoreStockHandler(
-            StockRepository stocks, StockChangeService changes, TransactionOperations transaction, Clock clock) {
+            StockRepository stocks,
+            StockChangeService changes,
+            TransactionOperations transaction,
+            Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.transaction = transaction;

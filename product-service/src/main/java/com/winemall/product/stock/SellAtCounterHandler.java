@@ -22,7 +22,11 @@ public class SellAtCounterHandler {
     private final OfferItemRepository items;
     private final Clock clock;
 
-    SellAtCounterHandler(StockRepository stocks, StockChangeService changes, OfferItemRepository items, Clock clock) {
+    SellAtCounterHandler(
+            StockRepository stocks,
+            StockChangeService changes,
+            OfferItemRepository items,
+            Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

@@ -84,7 +84,8 @@ public final class StockBatch {
                 new SaleStock(this.stocks, this.allotments, this.earmarks, shortages, backorders);
         this.reservations = new ReservationRules(now, this.stocks, this.allotments, this.holds);
         this.returns =
-                new ReturnRules(this.stocks, this.allotments, this.holds, this.backorders, movements);
+                new ReturnRules(
+                        this.stocks, this.allotments, this.holds, this.backorders, movements);
         stocks.forEach(stock -> this.stocks.put(stock.productId(), stock));
         expired.forEach(hold -> returns.giveBack(hold, hold.quantity()));
         this.stocks.values().forEach(backorders::serve);

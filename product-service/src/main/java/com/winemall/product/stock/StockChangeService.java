@@ -24,7 +24,8 @@ class StockChangeService {
     private final List<StockWatcher> watchers;
     private final Clock clock;
 
-    StockChangeService(StockRepository stocks, Outbox outbox, List<StockWatcher> watchers, Clock clock) {
+    StockChangeService(
+            StockRepository stocks, Outbox outbox, List<StockWatcher> watchers, Clock clock) {
         this.stocks = stocks;
         this.outbox = outbox;
         this.watchers = watchers;

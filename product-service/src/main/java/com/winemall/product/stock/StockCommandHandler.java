@@ -39,7 +39,11 @@ public class StockCommandHandler {
     private final OfferItemRepository items;
     private final Clock clock;
 
-    StockCommandHandler(StockRepository stocks, StockChangeService changes, OfferItemRepository items, Clock clock) {
+    StockCommandHandler(
+            StockRepository stocks,
+            StockChangeService changes,
+            OfferItemRepository items,
+            Clock clock) {
         this.stocks = stocks;
         this.changes = changes;
         this.items = items;

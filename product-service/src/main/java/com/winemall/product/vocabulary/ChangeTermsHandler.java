@@ -23,7 +23,10 @@ class ChangeTermsHandler {
     private final IdGenerator ids;
 
     ChangeTermsHandler(
-            OwnTermRepository own, EnteredNameRepository entered, ApplicationEventPublisher events, IdGenerator ids) {
+            OwnTermRepository own,
+            EnteredNameRepository entered,
+            ApplicationEventPublisher events,
+            IdGenerator ids) {
         this.own = own;
         this.entered = entered;
         this.events = events;

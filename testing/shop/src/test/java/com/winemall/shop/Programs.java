@@ -47,7 +47,9 @@ final class Programs implements AutoCloseable {
         var kafka = CompletableFuture.supplyAsync(Backends.get()::kafkaServers);
         var redis = CompletableFuture.supplyAsync(Backends.get()::redisPort);
         simulators = SIMULATORS.stream().map(this::startSimulator).toList();
-        services = new ServiceLauncher(serviceArguments(kafka.join(), redis.join()), this::prepareService);
+        services =
+                new ServiceLauncher(
+                        serviceArguments(kafka.join(), redis.join()), this::prepareService);
         startServices();
     }
 

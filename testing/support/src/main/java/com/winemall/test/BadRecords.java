@@ -104,7 +104,8 @@ public final class BadRecords implements AutoCloseable {
                 .allSatisfy(letter -> {
                     assertThat(letter.path("topic").asString()).isEqualTo(topic);
                     assertThat(letter.path("key").asString()).isEqualTo(mark);
-                    assertThat(letter.path("error").asString()).startsWith("MalformedMessageException: ");
+                    assertThat(letter.path("error").asString())
+                            .startsWith("MalformedMessageException: ");
                     assertThat(letter.path("status").asString()).isEqualTo("WAITING");
                     assertThat(letter.path("attempts").asInt()).as("not retried").isEqualTo(1);
                 });

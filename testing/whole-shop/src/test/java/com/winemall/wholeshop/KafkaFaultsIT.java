@@ -465,7 +465,8 @@ class KafkaFaultsIT {
     }
 
     /// Leaves out the mails of earlier tests, whose requests to pay and reminders still arrive.
-    private static List<MailboxClient.Mail> mailsToOrAbout(List<String> recipients, String wineName) {
+    private static List<MailboxClient.Mail> mailsToOrAbout(
+            List<String> recipients, String wineName) {
         return MAILBOX.newest(1_000).stream()
                 .filter(mail -> recipients.contains(mail.to()) || mail.text().contains(wineName))
                 .toList();

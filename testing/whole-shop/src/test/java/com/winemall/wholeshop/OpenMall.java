@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedResponseException;
-import com.winemall.local.command.ServiceScaler;
 import com.winemall.local.command.PartStarter;
 import com.winemall.local.command.PartStopper;
+import com.winemall.local.command.ServiceScaler;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;
@@ -146,8 +146,9 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
     static ConditionFactory eventually(Duration timeout) {
         return await().atMost(timeout)
                 .pollInterval(BETWEEN_LOOKS)
-                .ignoreExceptionsMatching(
-                        e -> e instanceof UnexpectedResponseException || e instanceof UncheckedIOException);
+                .ignoreExceptionsMatching(e ->
+                        e instanceof UnexpectedResponseException
+                                || e instanceof UncheckedIOException);
     }
 
     private static final class Running implements AutoCloseable {

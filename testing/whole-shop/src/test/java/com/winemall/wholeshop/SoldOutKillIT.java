@@ -71,7 +71,8 @@ class SoldOutKillIT {
         assertThat(orders).doesNotHaveDuplicates().doesNotContain("SOLD_OUT");
         // A gateway that has just started would need longer than a batch's timeout to queue a
         // crowd.
-        assertThat(outcomes(click(CustomerFactory.make(LOSERS, MALL.admin())))).containsOnly("SOLD_OUT");
+        assertThat(outcomes(click(CustomerFactory.make(LOSERS, MALL.admin()))))
+                .containsOnly("SOLD_OUT");
 
         var first = rush(losers, winners);
 

@@ -30,8 +30,8 @@ import com.winemall.user.member.PersonName;
 import com.winemall.user.member.Reauthentication;
 import com.winemall.user.member.RegisterMembersHandler;
 import com.winemall.user.member.ShopLanguage;
-import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.PasswordHasher;
+import com.winemall.user.password.PasswordLength;
 import com.winemall.user.session.LoginHistoryRepository;
 import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
@@ -201,7 +201,8 @@ class MemberController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/logins")
     List<LoginHistoryRepository.Login> logins(Caller caller, @AuthenticationPrincipal Jwt token) {
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var member =
+                members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return loginHistory.of(
                 member.id(), member.role(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
     }

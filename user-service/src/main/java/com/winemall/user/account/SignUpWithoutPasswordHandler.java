@@ -48,7 +48,8 @@ public class SignUpWithoutPasswordHandler {
     ///
     /// @param confirmed false if the address must be confirmed by email
     /// @param advertising true if the person consents; false leaves an imported consent as it is
-    /// @throws EmailTakenException if another member has the address, or has confirmed the same mailbox
+    /// @throws EmailTakenException if another member has the address, or has confirmed the same
+    ///   mailbox
     public Member handle(
             EmailAddress email,
             boolean confirmed,

@@ -13,8 +13,8 @@ import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.member.PersonName;
 import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.member.VerifiedPassword;
-import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.PasswordHasher;
+import com.winemall.user.password.PasswordLength;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +53,10 @@ class UpdateProfileHandler {
 
     Member handle(CustomerId id, UpdateProfile update) {
         return transaction.execute(_ ->
-                apply(update, members.findLockedById(id.value()).orElseThrow(AccountDeletedException::new)));
+                apply(
+                        update,
+                        members.findLockedById(id.value())
+                                .orElseThrow(AccountDeletedException::new)));
     }
 
     Member handle(VerifiedPassword verified, UpdateProfile update, Secret newPassword) {

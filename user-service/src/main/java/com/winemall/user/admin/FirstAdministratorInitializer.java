@@ -10,9 +10,9 @@ import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.PasswordTooCommonException;
-import com.winemall.user.password.PasswordHasher;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +38,8 @@ class FirstAdministratorInitializer implements ApplicationRunner {
     private final RegisterMembersHandler registerMembers;
     private final PasswordHasher passwords;
 
-    /// @throws InvalidSettingException if the address or the password is invalid, or the local mall's
+    /// @throws InvalidSettingException if the address or the password is invalid, or the local
+    ///   mall's
     FirstAdministratorInitializer(
             AdminSettings settings,
             Environment environment,
@@ -63,10 +64,12 @@ class FirstAdministratorInitializer implements ApplicationRunner {
             return null;
         }
         if (!EmailAddress.isValid(email)) {
-            throw new InvalidSettingException(EMAIL_PROPERTY, "is not an e-mail address", "Correct it");
+            throw new InvalidSettingException(
+                    EMAIL_PROPERTY, "is not an e-mail address", "Correct it");
         }
         if (password == null || !PasswordLength.Validator.isValidNew(password)) {
-            throw new InvalidSettingException(PASSWORD_PROPERTY, "is missing or has a wrong length", ACTION);
+            throw new InvalidSettingException(
+                    PASSWORD_PROPERTY, "is missing or has a wrong length", ACTION);
         }
         return new Account(new EmailAddress(email), password);
     }

@@ -56,7 +56,9 @@ class AdvertisingController {
     @PutMapping("/api/users/me/advertising")
     @Transactional
     Profile decideOnAdvertising(Caller caller, @Valid @RequestBody AdvertisingWish body) {
-        var member = members.findLockedById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var member =
+                members.findLockedById(caller.id().value())
+                        .orElseThrow(AccountDeletedException::new);
         consents.decide(member, body.agreed(), Source.ACCOUNT);
         return member.profile();
     }

@@ -91,7 +91,8 @@ class CustomerRecordController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/record")
     CustomerRecord ownRecord(Caller caller) {
-        return recordOf(members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new));
+        return recordOf(
+                members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new));
     }
 
     /// @param id the customer ID

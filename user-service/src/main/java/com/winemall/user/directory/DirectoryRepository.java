@@ -83,7 +83,8 @@ class DirectoryRepository {
                 + " and "
                 + switch (filter.only()) {
                     case CONSENTING -> MemberRepository.CONSENTS_TO_ADVERTISING;
-                    case NOT_CONSENTING -> "(" + MemberRepository.CONSENTS_TO_ADVERTISING + ") is not true";
+                    case NOT_CONSENTING ->
+                            "(" + MemberRepository.CONSENTS_TO_ADVERTISING + ") is not true";
                     case UNCLAIMED -> "unclaimed";
                 };
     }

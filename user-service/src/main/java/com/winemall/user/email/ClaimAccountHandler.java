@@ -107,7 +107,8 @@ public class ClaimAccountHandler {
             String passwordHash,
             @Nullable Boolean advertising) {
         var link = tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
-        var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
+        var member =
+                members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
         // Another request may have used the token before this one got the lock.
         if (tokens.find(token, Purpose.CLAIM_ACCOUNT).isEmpty()) {
             throw new InvalidLinkException();

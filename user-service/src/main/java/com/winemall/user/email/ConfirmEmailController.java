@@ -73,7 +73,9 @@ class ConfirmEmailController {
         if (body.password() != null) {
             confirmEmail.request(verifier.verify(caller, body.password(), request), email);
         } else if (!confirmEmail.correct(
-                caller.id(), email, token.getClaimAsInstant(SessionRepository.PROVIDER_LOGIN_CLAIM))) {
+                caller.id(),
+                email,
+                token.getClaimAsInstant(SessionRepository.PROVIDER_LOGIN_CLAIM))) {
             throw ProblemException.invalid("password", "must not be null");
         }
     }
@@ -91,7 +93,8 @@ class ConfirmEmailController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     void sendLinkAgain(Caller caller) {
         if (!confirmEmail.requestAgain(caller.id())) {
-            throw new RetryLaterException(CommonProblem.TOO_MANY_REQUESTS, Purpose.CONFIRM_EMAIL.lifetime());
+            throw new RetryLaterException(
+                    CommonProblem.TOO_MANY_REQUESTS, Purpose.CONFIRM_EMAIL.lifetime());
         }
     }
 

@@ -143,7 +143,8 @@ public class ConfirmEmailHandler {
     ///   or has confirmed the same mailbox
     void confirm(Secret token) {
         var link = tokens.find(token, Purpose.CONFIRM_EMAIL).orElseThrow(InvalidLinkException::new);
-        var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
+        var member =
+                members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
         confirm(member, new EmailAddress(link.email()));
     }
 

@@ -17,7 +17,10 @@ public class PasswordChangeService {
     private final EmailTokenRepository tokens;
 
     PasswordChangeService(
-            AccountRecovery recovery, PasskeyRepository passkeys, SessionRepository sessions, EmailTokenRepository tokens) {
+            AccountRecovery recovery,
+            PasskeyRepository passkeys,
+            SessionRepository sessions,
+            EmailTokenRepository tokens) {
         this.recovery = recovery;
         this.passkeys = passkeys;
         this.sessions = sessions;

@@ -14,8 +14,8 @@ import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
-import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.PasswordHasher;
+import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
@@ -134,7 +134,9 @@ class ResetPasswordController {
         var hash = passwords.hash(body.password());
         transaction.executeWithoutResult(_ -> {
             attempts.reset(link.email(), ClientNetwork.of(request));
-            var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
+            var member =
+                    members.findLockedById(link.customerId())
+                            .orElseThrow(AccountDeletedException::new);
             // Another request may have used the token before this one got the lock.
             if (tokens.find(body.token(), Purpose.RESET_PASSWORD).isEmpty()) {
                 throw new InvalidLinkException();

@@ -42,7 +42,11 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
     private final MemberEventPublisher events;
     private final Clock clock;
 
-    PaidOrderListener(MemberRepository members, OrderBottleRepository orders, MemberEventPublisher events, Clock clock) {
+    PaidOrderListener(
+            MemberRepository members,
+            OrderBottleRepository orders,
+            MemberEventPublisher events,
+            Clock clock) {
         super(Topics.ORDER_EVENTS, "vip");
         this.members = members;
         this.orders = orders;

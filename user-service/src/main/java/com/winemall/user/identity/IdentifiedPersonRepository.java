@@ -111,7 +111,8 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
     @Override
     public List<RetentionPolicy> retentionPolicies() {
         return List.of(
-                RetentionPolicy.removedBy(IdentifiedPersonRepository::noteThoseWhoLeft, Duration.ZERO),
+                RetentionPolicy.removedBy(
+                        IdentifiedPersonRepository::noteThoseWhoLeft, Duration.ZERO),
                 RetentionPolicy.forTable("person", "left_at <= :before", REMEMBERED_FOR));
     }
 

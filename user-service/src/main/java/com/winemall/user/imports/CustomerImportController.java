@@ -174,7 +174,9 @@ class CustomerImportController {
         if (!CustomerGroupService.isValidName(text.strip())) {
             throw ProblemException.invalid(
                     "group",
-                    "must have 1 to " + CustomerGroupService.NAME_LENGTH_MAX + " printable characters");
+                    "must have 1 to "
+                            + CustomerGroupService.NAME_LENGTH_MAX
+                            + " printable characters");
         }
         return text.strip();
     }

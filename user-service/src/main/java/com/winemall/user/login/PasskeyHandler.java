@@ -109,7 +109,9 @@ class PasskeyHandler {
             var member = lock(id);
             challenges.spend(answer.challenge(), scopeToAdd(member, secondFactors.isOn(id)));
             requireRoom(member);
-            var passkey = passkeys.add(credential, answer.name()).orElseThrow(PasskeyRefusedException::new);
+            var passkey =
+                    passkeys.add(credential, answer.name())
+                            .orElseThrow(PasskeyRefusedException::new);
             events.publishRequest(new PasskeyAdded(id, member.version(), passkey.createdAt()));
             SecurityLog.about(id).addKeyValue("passkeyId", passkey.id()).log("passkey added");
             return passkey;

@@ -32,7 +32,8 @@ class RenewalBatchController {
     private final SessionCookieService cookies;
     private final JsonMapper json;
 
-    RenewalBatchController(RenewLoginsHandler handler, SessionCookieService cookies, JsonMapper json) {
+    RenewalBatchController(
+            RenewLoginsHandler handler, SessionCookieService cookies, JsonMapper json) {
         this.handler = handler;
         this.cookies = cookies;
         this.json = json;
@@ -72,7 +73,8 @@ class RenewalBatchController {
     }
 
     private RenewalReply refusal(Problem problem, String detail, List<String> setCookies) {
-        var document = ProblemWriter.document(problem, detail, SessionCookieService.PATH + "/refresh");
+        var document =
+                ProblemWriter.document(problem, detail, SessionCookieService.PATH + "/refresh");
         return new RenewalReply(problem.status(), setCookies, json.writeValueAsString(document));
     }
 

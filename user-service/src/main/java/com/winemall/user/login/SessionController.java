@@ -86,7 +86,8 @@ class SessionController {
     void refresh(HttpServletRequest request, HttpServletResponse response) {
         try {
             var token =
-                    SessionCookieService.refreshToken(request).orElseThrow(SessionController::noLogin);
+                    SessionCookieService.refreshToken(request)
+                            .orElseThrow(SessionController::noLogin);
             var key =
                     Optional.ofNullable(request.getHeader(IdempotencyKey.HEADER)).map(Secret::new);
             cookies.set(

@@ -101,7 +101,11 @@ class SessionCookieService {
         var expiry = clock.instant().plus(accessLifetime).getEpochSecond();
         return List.of(
                 ofHost(https, "access", tokens.accessToken().value(), accessLifetime),
-                hidden(https, "refresh", tokens.refreshToken().value(), SessionRepository.TOKEN_LIFETIME),
+                hidden(
+                        https,
+                        "refresh",
+                        tokens.refreshToken().value(),
+                        SessionRepository.TOKEN_LIFETIME),
                 session(https, "" + expiry, SessionRepository.TOKEN_LIFETIME));
     }
 
@@ -113,14 +117,20 @@ class SessionCookieService {
                 session(https, "", Duration.ZERO));
     }
 
-    /// Returns the token for [PendingLoginRepository]. Like the access token, it is in a `__Host-` cookie,
-    /// which no other host of the domain can set.
+    /// Returns the token for [PendingLoginRepository]. Like the access token, it is in a `__Host-`
+    /// cookie, which no other host of the domain can set.
     static Optional<Secret> pending(HttpServletRequest request) {
         return value(request, hostName(request.isSecure(), "pending")).map(Secret::new);
     }
 
     static void setPending(HttpServletRequest request, HttpServletResponse response, Secret token) {
-        add(response, ofHost(request.isSecure(), "pending", token.value(), PendingLoginRepository.LIFETIME));
+        add(
+                response,
+                ofHost(
+                        request.isSecure(),
+                        "pending",
+                        token.value(),
+                        PendingLoginRepository.LIFETIME));
     }
 
     static void clearPending(HttpServletRequest request, HttpServletResponse response) {

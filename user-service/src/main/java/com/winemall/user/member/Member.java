@@ -27,8 +27,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A member of the shop. A member is changed only while [MemberRepository#findLockedById] locks the row,
-/// which is deleted when the member leaves.
+/// A member of the shop. A member is changed only while [MemberRepository#findLockedById] locks the
+/// row, which is deleted when the member leaves.
 @Entity
 public final class Member extends EntityWithAssignedId<UUID> {
 

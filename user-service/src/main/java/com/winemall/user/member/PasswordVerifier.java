@@ -27,7 +27,8 @@ public class PasswordVerifier {
     private final PasswordHasher passwords;
     private final LoginAttemptLimiter attempts;
 
-    PasswordVerifier(MemberRepository members, PasswordHasher passwords, LoginAttemptLimiter attempts) {
+    PasswordVerifier(
+            MemberRepository members, PasswordHasher passwords, LoginAttemptLimiter attempts) {
         this.members = members;
         this.passwords = passwords;
         this.attempts = attempts;
@@ -37,7 +38,8 @@ public class PasswordVerifier {
     ///
     /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`
     public VerifiedPassword verify(Caller caller, Secret password, HttpServletRequest request) {
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var member =
+                members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return verify(member.email(), password, ClientNetwork.of(request));
     }
 

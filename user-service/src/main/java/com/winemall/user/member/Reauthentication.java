@@ -34,7 +34,8 @@ public class Reauthentication {
         if (password != null) {
             return verifier.verify(caller, password, request).member();
         }
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var member =
+                members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         if (member.hasPassword()) {
             throw ProblemException.invalid("password", "must not be null");
         }

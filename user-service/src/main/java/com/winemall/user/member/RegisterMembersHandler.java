@@ -8,8 +8,8 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds members and publishes their registration. [EmailLockRepository] decides between two sign-ups with
-/// one e-mail address.
+/// Adds members and publishes their registration. [EmailLockRepository] decides between two
+/// sign-ups with one e-mail address.
 @Component
 @Transactional
 public class RegisterMembersHandler {

@@ -51,7 +51,8 @@ public class SecurityChangePublisher {
             List<String> subjects,
             List<Role> roles,
             @Nullable CustomerId formerAdministrator) {
-        var administrator = members.findOneById(by.value()).orElseThrow(AccountDeletedException::new);
+        var administrator =
+                members.findOneById(by.value()).orElseThrow(AccountDeletedException::new);
         events.publishRequest(
                 new SecurityChangeMade(
                         by,

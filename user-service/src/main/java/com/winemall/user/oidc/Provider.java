@@ -33,7 +33,8 @@ public record Provider(
     static Provider of(String id, ProviderSettings settings) {
         var prefix = "winemall.login.providers." + id;
         if (!ID.matcher(id).matches()) {
-            throw new InvalidSettingException(prefix, "may have only small letters and digits", ACTION);
+            throw new InvalidSettingException(
+                    prefix, "may have only small letters and digits", ACTION);
         }
         var known = Known.of(id);
         var issuer = settings.issuer() == null ? known.issuer() : settings.issuer();
@@ -51,7 +52,8 @@ public record Provider(
                 requireNonNullElse(settings.name(), known.nameKo()),
                 issuer,
                 InvalidSettingException.require(prefix + ".client-id", settings.clientId(), ACTION),
-                new Secret(InvalidSettingException.require(prefix + ".client-secret", secret, ACTION)),
+                new Secret(
+                        InvalidSettingException.require(prefix + ".client-secret", secret, ACTION)),
                 scopes,
                 requireNonNullElse(settings.trustEmail(), known.trustEmail()),
                 settings.adminKey());

@@ -44,8 +44,8 @@ public class PasskeyChallengeService implements RetentionPolicyProvider {
         return signed(Long.toString(expiry), RandomToken.next().value(), scope);
     }
 
-    /// @throws PasskeyRefusedException if the challenge was not issued for this scope, has expired or has
-    ///   been spent
+    /// @throws PasskeyRefusedException if the challenge was not issued for this scope, has expired
+    ///   or has been spent
     @Transactional(propagation = Propagation.MANDATORY)
     public void spend(String challenge, String scope) {
         if (!isValid(challenge, scope)) {

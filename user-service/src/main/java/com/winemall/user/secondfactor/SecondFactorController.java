@@ -71,7 +71,8 @@ class SecondFactorController {
     @RolesAllowed("CUSTOMER")
     @GetMapping(OWN)
     State state(Caller caller) {
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var member =
+                members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return new State(factors.isOn(member.id()), factors.isRequiredFor(member) ? true : null);
     }
 
@@ -110,7 +111,8 @@ class SecondFactorController {
     @PostMapping(OWN + "/confirmation")
     RecoveryCodes confirm(
             Caller caller, @AuthenticationPrincipal Jwt token, @Valid @RequestBody Code body) {
-        var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var member =
+                members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         var codes =
                 factors.confirm(
                         member, body.code(), token.getClaimAsString(Revocation.LOGIN_CLAIM));

@@ -176,7 +176,10 @@ public class SecondFactorService {
         use(member, factor, code);
         var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();
         transaction.executeWithoutResult(_ -> {
-            turnOn(members.findLockedById(member.getId()).orElseThrow(AccountDeletedException::new), codes);
+            turnOn(
+                    members.findLockedById(member.getId())
+                            .orElseThrow(AccountDeletedException::new),
+                    codes);
             passkeys.removeAll(member.id());
             sessions.endAllBut(loginId, member.id());
         });

@@ -21,7 +21,10 @@ public class AccountRecovery implements AccountDeletionListener {
     private final ApiKeyRepository keys;
     private final StaffInvitationRepository invitations;
 
-    AccountRecovery(MemberRepository members, ApiKeyRepository keys, StaffInvitationRepository invitations) {
+    AccountRecovery(
+            MemberRepository members,
+            ApiKeyRepository keys,
+            StaffInvitationRepository invitations) {
         this.members = members;
         this.keys = keys;
         this.invitations = invitations;

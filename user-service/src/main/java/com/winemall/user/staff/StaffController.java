@@ -41,7 +41,10 @@ class StaffController {
     private final Clock clock;
 
     StaffController(
-            StaffRoleService roles, PasswordHasher passwords, StaffRepository repository, Clock clock) {
+            StaffRoleService roles,
+            PasswordHasher passwords,
+            StaffRepository repository,
+            Clock clock) {
         this.roles = roles;
         this.passwords = passwords;
         this.repository = repository;

@@ -9,8 +9,8 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountBlockedException;
-import com.winemall.user.member.LastAdministratorGuard;
 import com.winemall.user.member.EmailAddress;
+import com.winemall.user.member.LastAdministratorGuard;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
@@ -177,8 +177,8 @@ class StaffRoleService {
         return wasStaff || wasInvited;
     }
 
-    /// @param member the member, which must be locked, after [LastAdministratorGuard#lock()], and have
-    ///   another role than `to`
+    /// @param member the member, which must be locked, after [LastAdministratorGuard#lock()], and
+    ///   have another role than `to`
     private void change(Member member, Role to, CustomerId changedBy) {
         administrators.requireAnother(member);
         history.saveAndFlush(

@@ -61,7 +61,8 @@ public class AccessTokenIssuer {
     public AccessToken issueAfterProviderLogin(Member member, Session session) {
         var now = clock.instant().getEpochSecond();
         var claims =
-                claimsOf(member, Role.CUSTOMER, session).claim(SessionRepository.PROVIDER_LOGIN_CLAIM, now);
+                claimsOf(member, Role.CUSTOMER, session)
+                        .claim(SessionRepository.PROVIDER_LOGIN_CLAIM, now);
         return issue(claims, LIFETIME);
     }
 

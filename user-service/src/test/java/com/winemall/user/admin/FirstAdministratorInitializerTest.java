@@ -54,7 +54,8 @@ class FirstAdministratorInitializerTest {
         assertThatCode(() -> administrator.run(null)).doesNotThrowAnyException();
     }
 
-    private static FirstAdministratorInitializer start(AdminSettings settings, MockEnvironment environment) {
+    private static FirstAdministratorInitializer start(
+            AdminSettings settings, MockEnvironment environment) {
         return new FirstAdministratorInitializer(settings, environment, null, null, null);
     }
 

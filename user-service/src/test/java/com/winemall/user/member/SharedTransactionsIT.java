@@ -29,7 +29,8 @@ class SharedTransactionsIT {
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
 
-    SharedTransactionsIT(MemberRepository members, JdbcClient jdbc, TransactionOperations transaction) {
+    SharedTransactionsIT(
+            MemberRepository members, JdbcClient jdbc, TransactionOperations transaction) {
         this.members = members;
         this.jdbc = jdbc;
         this.transaction = transaction;

@@ -21,7 +21,10 @@ class LoginAttemptLimiterIT {
     private final JdbcClient jdbc;
 
     LoginAttemptLimiterIT(
-            HousekeepingJob housekeeping, LoginAttemptLimiter attempts, TestClock clock, JdbcClient jdbc) {
+            HousekeepingJob housekeeping,
+            LoginAttemptLimiter attempts,
+            TestClock clock,
+            JdbcClient jdbc) {
         this.housekeeping = housekeeping;
         this.attempts = attempts;
         this.clock = clock;

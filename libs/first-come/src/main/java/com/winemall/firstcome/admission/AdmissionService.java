@@ -46,8 +46,8 @@ import org.jspecify.annotations.Nullable;
 /// it.
 ///
 /// Every method throws, or fails its futures with, Spring's `DataAccessException` if Redis does not
-/// respond, and [com.winemall.starter.database.commit.GroupCommit.OverloadedException] if too many requests
-/// wait for a commit. An admission that was decided before the exception is stored by a
+/// respond, and [com.winemall.starter.database.commit.GroupCommit.OverloadedException] if too many
+/// requests wait for a commit. An admission that was decided before the exception is stored by a
 /// `PoolReconciliationJob`, and a retried request returns it.
 ///
 /// This class is thread-safe.

@@ -21,7 +21,11 @@ public class AdmissionSettlementService {
     private final DirtyPoolQueue dirtyPools;
     private final Clock clock;
 
-    AdmissionSettlementService(JdbcPoolRepository pools, JdbcAdmissionRepository admissions, DirtyPoolQueue dirtyPools, Clock clock) {
+    AdmissionSettlementService(
+            JdbcPoolRepository pools,
+            JdbcAdmissionRepository admissions,
+            DirtyPoolQueue dirtyPools,
+            Clock clock) {
         this.pools = pools;
         this.admissions = admissions;
         this.dirtyPools = dirtyPools;

@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.springframework.http.ResponseEntity;
 
-/// A service's validation rules and responses for pool entries, which [EntryBatchHandler] applies to
-/// each batch. Implementations must be thread-safe.
+/// A service's validation rules and responses for pool entries, which [EntryBatchHandler] applies
+/// to each batch. Implementations must be thread-safe.
 ///
 /// @param <C> the service's command for an entry that has passed its checks
 public interface EntryApi<C> {

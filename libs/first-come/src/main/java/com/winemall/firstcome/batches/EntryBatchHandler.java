@@ -56,7 +56,8 @@ public class EntryBatchHandler {
     private final JsonMapper json;
     private final RushDetector rush;
 
-    EntryBatchHandler(WatermarkTracker watermarks, JwtDecoder tokens, JsonMapper json, RushDetector rush) {
+    EntryBatchHandler(
+            WatermarkTracker watermarks, JwtDecoder tokens, JsonMapper json, RushDetector rush) {
         this.watermarks = watermarks;
         this.tokens = tokens;
         this.json = json;

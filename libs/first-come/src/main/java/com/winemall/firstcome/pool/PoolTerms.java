@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param rate the rate limit in arrivals per second, above which arrivals get a waiting room
 ///   ticket; 0 disables the waiting room
 /// @param opensAt the opening time by the Redis clock
-/// @param closesAt the closing time by the Redis clock; null if only `PoolService.close` closes the pool
+/// @param closesAt the closing time by the Redis clock; null if only `PoolService.close` closes the
+///   pool
 public record PoolTerms(
         UUID poolId,
         UUID itemId,

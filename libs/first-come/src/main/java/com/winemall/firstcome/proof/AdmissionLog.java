@@ -33,7 +33,11 @@ public class AdmissionLog {
     private final LotteryRepository lotteries;
     private final JsonMapper json;
 
-    AdmissionLog(LotRepository lots, JdbcAdmissionRepository admissions, LotteryRepository lotteries, JsonMapper json) {
+    AdmissionLog(
+            LotRepository lots,
+            JdbcAdmissionRepository admissions,
+            LotteryRepository lotteries,
+            JsonMapper json) {
         this.lots = lots;
         this.lotteries = lotteries;
         this.admissions = admissions;

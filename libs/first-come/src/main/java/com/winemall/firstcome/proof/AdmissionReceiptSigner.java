@@ -47,9 +47,10 @@ public class AdmissionReceiptSigner {
     private final Es256.Signer lots;
     private final Es256.Signer lists;
 
-    /// @throws InvalidSettingException if the key is missing or invalid, or if it is the published key of
-    ///   the local mall and this is another installation
-    AdmissionReceiptSigner(FirstComeSettings settings, LotteryRepository lotteries, Environment environment) {
+    /// @throws InvalidSettingException if the key is missing or invalid, or if it is the published
+    ///   key of the local mall and this is another installation
+    AdmissionReceiptSigner(
+            FirstComeSettings settings, LotteryRepository lotteries, Environment environment) {
         this.lotteries = lotteries;
         var text =
                 new String(
@@ -58,7 +59,8 @@ public class AdmissionReceiptSigner {
         try {
             this.key = ECKey.parse(text);
             if (!key.getCurve().equals(Curve.P_256) || key.getKeyID() == null) {
-                throw new InvalidSettingException(PROPERTY, "is not on P-256 or has no kid", ACTION);
+                throw new InvalidSettingException(
+                        PROPERTY, "is not on P-256 or has no kid", ACTION);
             }
             if (!key.isPrivate()) {
                 throw notPrivate();

@@ -163,10 +163,14 @@ public class PoolAuditor {
     }
 
     private static PoolAudit audit(
-            PoolRow pool, ItemRow item, Map<ItemKey, JdbcAdmissionRepository.Sums> all, RedisPool inRedis) {
+            PoolRow pool,
+            ItemRow item,
+            Map<ItemKey, JdbcAdmissionRepository.Sums> all,
+            RedisPool inRedis) {
         var sums =
                 all.getOrDefault(
-                        new ItemKey(pool.poolId(), item.position()), JdbcAdmissionRepository.Sums.NONE);
+                        new ItemKey(pool.poolId(), item.position()),
+                        JdbcAdmissionRepository.Sums.NONE);
         var copy = inRedis.item(item.position());
         var database = PoolAudit.Side.of(item, pool.epoch(), sums);
         // A settled pool is not rebuilt, so its copy may be missing or behind after a failover.

@@ -139,7 +139,8 @@ public class PoolReconciler {
         return inRedis.state().equals(pool.redisState())
                 && pool.items().stream().allMatch(it -> agree(inRedis.item(it.position()), it))
                 && (pool.isOver()
-                        || inRedis.closes().equals(PoolScriptClient.microsOrEmpty(pool.closesAt())));
+                        || inRedis.closes()
+                                .equals(PoolScriptClient.microsOrEmpty(pool.closesAt())));
     }
 
     private static boolean agree(RedisPool.Item inRedis, ItemRow item) {

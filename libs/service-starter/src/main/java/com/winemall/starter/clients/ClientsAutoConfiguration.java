@@ -15,7 +15,8 @@ public class ClientsAutoConfiguration {
 
     @Bean
     @Lazy
-    ServiceClientFactory serviceClients(Addresses addresses, ServiceKeys keys, RestClient.Builder http) {
+    ServiceClientFactory serviceClients(
+            Addresses addresses, ServiceKeys keys, RestClient.Builder http) {
         return new ServiceClientFactory(addresses::of, keys.sent(), http);
     }
 

@@ -21,7 +21,8 @@ final class AuthenticationFailureDetector {
     private final Clock clock;
     private @Nullable Instant since;
 
-    AuthenticationFailureDetector(List<? extends MessageListenerContainer> containers, Clock clock) {
+    AuthenticationFailureDetector(
+            List<? extends MessageListenerContainer> containers, Clock clock) {
         this.containers = containers;
         this.clock = clock;
     }

@@ -32,7 +32,8 @@ record KafkaLogin(
 
     /// Adds the credentials, if any, to the settings that producers, consumers and admins share.
     ///
-    /// @throws InvalidSettingException if the credentials are incomplete, or the protocol would ignore them
+    /// @throws InvalidSettingException if the credentials are incomplete, or the protocol would
+    ///   ignore them
     void addTo(KafkaProperties kafka) {
         var secret = Secret.valueOf(password);
         if (!StringUtils.hasLength(user) && !StringUtils.hasLength(secret)) {

@@ -182,7 +182,8 @@ final class PollConsumer<M extends Message> implements RecordListener {
         return type != null && !listener.listensFor(type);
     }
 
-    /// @throws MessagesNotSentException if the broker did not accept it; the record must not be skipped then
+    /// @throws MessagesNotSentException if the broker did not accept it; the record must not be
+    ///   skipped then
     private void sendToDeadLetters(Undeliverable record) {
         var raw = record.raw();
         var letter =

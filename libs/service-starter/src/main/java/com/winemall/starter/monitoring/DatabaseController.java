@@ -17,7 +17,8 @@ class DatabaseController implements DatabaseApi {
     private final ClockSkewMonitor clocks;
     private final String service;
 
-    DatabaseController(DataLossService dataLosses, ClockSkewMonitor clocks, Environment environment) {
+    DatabaseController(
+            DataLossService dataLosses, ClockSkewMonitor clocks, Environment environment) {
         this.dataLosses = dataLosses;
         this.clocks = clocks;
         this.service = environment.getRequiredProperty("spring.application.name");

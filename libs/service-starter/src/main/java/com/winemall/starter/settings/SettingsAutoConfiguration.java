@@ -5,5 +5,10 @@ import org.springframework.context.annotation.Import;
 
 /// Provides the [com.winemall.settings.CurrentSettings].
 @AutoConfiguration
-@Import({SettingsReadModel.class, SettingsReadModelController.class, SettingsListener.class, SettingsRefreshJob.class})
+@Import({
+    SettingsReadModel.class,
+    SettingsReadModelController.class,
+    SettingsListener.class,
+    SettingsRefreshJob.class
+})
 public class SettingsAutoConfiguration {}

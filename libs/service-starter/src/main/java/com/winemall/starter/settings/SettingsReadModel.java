@@ -5,16 +5,12 @@ import com.winemall.settings.InitialSettings;
 import com.winemall.settings.SavedSettings;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.LoadedAtStart;
-import com.winemall.starter.jobs.PollingJob;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// A read model that keeps the last published settings in the service's database and in memory, so

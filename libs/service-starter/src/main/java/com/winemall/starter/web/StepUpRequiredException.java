@@ -25,8 +25,8 @@ public final class StepUpRequiredException extends ProblemException {
 
     /// Checks the login of the current request.
     ///
-    /// @throws StepUpRequiredException if it is more than five minutes old, or the token belongs to no
-    ///   session
+    /// @throws StepUpRequiredException if it is more than five minutes old, or the token belongs to
+    ///   no session
     public static void check(Instant now) {
         var loggedInAt = Caller.currentToken().getClaimAsInstant(AUTH_TIME_CLAIM);
         if (loggedInAt == null || loggedInAt.plus(MAX_AGE).isBefore(now)) {

@@ -42,9 +42,9 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     /// The message classes, by their name in `saga_log.message_type`.
     private static final Map<String, Class<? extends Message>> MESSAGES = messages();
 
-    /// The sagas for which [com.winemall.orchestrator.saga.StuckReasonResolver] has a reason. `due_at` of
-    /// a completed order follows its payment deadline, and is compared first because reading JSON
-    /// is slow.
+    /// The sagas for which [com.winemall.orchestrator.saga.StuckReasonResolver] has a reason.
+    /// `due_at` of a completed order follows its payment deadline, and is compared first because
+    /// reading JSON is slow.
     private static final String STUCK =
             """
             (paused

@@ -42,7 +42,8 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
 
     @Override
     public List<RetentionPolicy> retentionPolicies() {
-        return List.of(RetentionPolicy.removedBy(SagaArchiveRepository::archive, KEPT_FOR).rarely());
+        return List.of(
+                RetentionPolicy.removedBy(SagaArchiveRepository::archive, KEPT_FOR).rarely());
     }
 
     /// Commands, resends, stale replies and the names and notes of operators are not kept.

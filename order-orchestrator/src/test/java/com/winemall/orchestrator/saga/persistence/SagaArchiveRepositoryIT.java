@@ -23,8 +23,8 @@ import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.SagaHandler;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaQueryRepository;
-import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.orchestrator.saga.SagaRepository;
+import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -114,7 +114,8 @@ class SagaArchiveRepositoryIT {
     }
 
     @Test
-    void a_late_copy_of_the_first_event_does_not_start_the_saga_again(@Autowired SagaRepository sagas) {
+    void a_late_copy_of_the_first_event_does_not_start_the_saga_again(
+            @Autowired SagaRepository sagas) {
         var order = paidOrder();
         var saga = queries.find(order.orderId()).orElseThrow().saga();
         archiveAfter(91);

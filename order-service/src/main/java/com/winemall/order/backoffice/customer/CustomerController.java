@@ -25,7 +25,10 @@ class CustomerController {
     private final ParticipationRepository participations;
     private final MemberClient members;
 
-    CustomerController(RecipientRepository recipients, ParticipationRepository participations, MemberClient members) {
+    CustomerController(
+            RecipientRepository recipients,
+            ParticipationRepository participations,
+            MemberClient members) {
         this.recipients = recipients;
         this.participations = participations;
         this.members = members;

@@ -45,7 +45,10 @@ class StaffOrderController {
     private final CurrentSettings settings;
 
     StaffOrderController(
-            OrderListRepository list, OrderRepository orders, WorkbookService workbooks, CurrentSettings settings) {
+            OrderListRepository list,
+            OrderRepository orders,
+            WorkbookService workbooks,
+            CurrentSettings settings) {
         this.list = list;
         this.orders = orders;
         this.workbooks = workbooks;

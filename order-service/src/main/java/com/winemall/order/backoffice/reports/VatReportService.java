@@ -36,7 +36,8 @@ class VatReportService {
     private final BottleSizeClient sizes;
     private final CurrentSettings settings;
 
-    VatReportService(ShippedBottleRepository shipped, BottleSizeClient sizes, CurrentSettings settings) {
+    VatReportService(
+            ShippedBottleRepository shipped, BottleSizeClient sizes, CurrentSettings settings) {
         this.shipped = shipped;
         this.sizes = sizes;
         this.settings = settings;

@@ -24,7 +24,10 @@ class StatementController {
     private final WorkbookService workbooks;
     private final CurrentSettings settings;
 
-    StatementController(MoneyMovementRepository movements, WorkbookService workbooks, CurrentSettings settings) {
+    StatementController(
+            MoneyMovementRepository movements,
+            WorkbookService workbooks,
+            CurrentSettings settings) {
         this.movements = movements;
         this.workbooks = workbooks;
         this.settings = settings;

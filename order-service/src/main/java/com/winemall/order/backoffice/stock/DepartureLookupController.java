@@ -22,7 +22,9 @@ class DepartureLookupController implements DepartureLookupApi {
     private final DepartureRepository repository;
 
     DepartureLookupController(
-            OrderRepository orders, OrderChildRepository<Adjustment> adjustments, DepartureRepository repository) {
+            OrderRepository orders,
+            OrderChildRepository<Adjustment> adjustments,
+            DepartureRepository repository) {
         this.orders = orders;
         this.adjustments = adjustments;
         this.repository = repository;

@@ -1,8 +1,8 @@
 package com.winemall.order.fulfilment.address;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.fulfilment.address.AddressSearch.Answer;
 import com.winemall.order.fulfilment.address.AddressHistoryService.EarlierAddress;
+import com.winemall.order.fulfilment.address.AddressSearch.Answer;
 import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.settings.PostalCodeFormat;
 import com.winemall.starter.web.Caller;

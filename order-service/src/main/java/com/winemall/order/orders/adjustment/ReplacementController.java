@@ -55,7 +55,10 @@ class ReplacementController {
     private final IdempotencyService idempotency;
 
     ReplacementController(
-            StockClient stock, OrderChangeService batches, OrderRepository orders, IdempotencyService idempotency) {
+            StockClient stock,
+            OrderChangeService batches,
+            OrderRepository orders,
+            IdempotencyService idempotency) {
         this.stock = stock;
         this.batches = batches;
         this.orders = orders;

@@ -89,7 +89,10 @@ class ChangedOrderController {
         var changes = numbers.after(from.number(), size);
         var changed =
                 load(
-                        changes.stream().map(ChangeNumberRepository.Change::orderId).distinct().toList(),
+                        changes.stream()
+                                .map(ChangeNumberRepository.Change::orderId)
+                                .distinct()
+                                .toList(),
                         caller);
         // The check comes last, so that it also covers a failover during the reading.
         requireValid(from);

@@ -2,11 +2,11 @@ package com.winemall.order.orders.extension;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderChildRepository;
-import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.OrderWatcherRegistry;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.payments.PaymentExtension;

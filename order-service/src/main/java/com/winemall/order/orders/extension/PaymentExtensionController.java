@@ -35,7 +35,8 @@ class PaymentExtensionController {
     private final OrderRepository orders;
     private final LongHoldPolicy longHolds;
 
-    PaymentExtensionController(ExtendPaymentHandler extending, OrderRepository orders, LongHoldPolicy longHolds) {
+    PaymentExtensionController(
+            ExtendPaymentHandler extending, OrderRepository orders, LongHoldPolicy longHolds) {
         this.extending = extending;
         this.orders = orders;
         this.longHolds = longHolds;

@@ -16,7 +16,10 @@ class JpaRaisedLimitRepository implements RaisedLimitRepository {
     private final UnpaidOrderRepository unpaid;
     private final TransactionOperations transaction;
 
-    JpaRaisedLimitRepository(UnpaidLimitRepository limits, UnpaidOrderRepository unpaid, TransactionOperations transaction) {
+    JpaRaisedLimitRepository(
+            UnpaidLimitRepository limits,
+            UnpaidOrderRepository unpaid,
+            TransactionOperations transaction) {
         this.limits = limits;
         this.unpaid = unpaid;
         this.transaction = transaction;

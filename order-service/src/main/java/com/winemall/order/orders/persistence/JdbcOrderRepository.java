@@ -45,7 +45,8 @@ class JdbcOrderRepository implements OrderRepository {
             """;
 
     private static final RowMapper<CurrentStatus> CURRENT_STATUS =
-            new SimplePropertyRowMapper<>(CurrentStatus.class, WireNameConverterFactory.CONVERSIONS);
+            new SimplePropertyRowMapper<>(
+                    CurrentStatus.class, WireNameConverterFactory.CONVERSIONS);
 
     private final JdbcClient jdbc;
 

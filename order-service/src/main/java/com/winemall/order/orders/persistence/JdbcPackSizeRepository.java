@@ -22,7 +22,8 @@ import org.springframework.stereotype.Component;
 /// Copies the pack sizes into the table `pack_size`, and keeps them in memory. Each instance reads
 /// them again when it is notified of a change, or may have missed a notification.
 @Component
-class JdbcPackSizeRepository extends BatchListener<ProductEvent> implements PackSizeRepository, ChannelListener {
+class JdbcPackSizeRepository extends BatchListener<ProductEvent>
+        implements PackSizeRepository, ChannelListener {
 
     private static final String CHANNEL = "pack_size_changed";
 

@@ -2,8 +2,8 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.shop.OpeningGate;
@@ -47,7 +47,10 @@ class OrderController {
     private final OrderWatcherRegistry watchers;
 
     OrderController(
-            NewOrderService newOrders, OpeningGate opening, OrderRepository orders, OrderWatcherRegistry watchers) {
+            NewOrderService newOrders,
+            OpeningGate opening,
+            OrderRepository orders,
+            OrderWatcherRegistry watchers) {
         this.newOrders = newOrders;
         this.opening = opening;
         this.orders = orders;

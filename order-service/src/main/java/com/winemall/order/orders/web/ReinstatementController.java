@@ -2,11 +2,11 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.OrderChangeService;
-import com.winemall.order.orders.OrderWatcherRegistry;
 import com.winemall.order.orders.OrderRepository;
+import com.winemall.order.orders.OrderWatcherRegistry;
+import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;

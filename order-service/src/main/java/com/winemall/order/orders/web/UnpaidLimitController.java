@@ -45,7 +45,11 @@ class UnpaidLimitController {
     private final MemberClient members;
     private final Clock clock;
 
-    UnpaidLimitController(RaisedLimitRepository raised, OrderLimitPolicy limits, MemberClient members, Clock clock) {
+    UnpaidLimitController(
+            RaisedLimitRepository raised,
+            OrderLimitPolicy limits,
+            MemberClient members,
+            Clock clock) {
         this.raised = raised;
         this.limits = limits;
         this.members = members;

@@ -37,7 +37,8 @@ class DisputeController {
     private final OrderChangeService batches;
     private final RefundTrigger refunds;
 
-    DisputeController(DisputeRepository disputes, OrderChangeService batches, RefundTrigger refunds) {
+    DisputeController(
+            DisputeRepository disputes, OrderChangeService batches, RefundTrigger refunds) {
         this.disputes = disputes;
         this.batches = batches;
         this.refunds = refunds;

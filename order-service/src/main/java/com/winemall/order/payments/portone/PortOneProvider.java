@@ -230,7 +230,11 @@ class PortOneProvider implements PaymentProvider {
                     long amount = event.path("totalAmount").path("total").asLong();
                     if (event.path("type").asString("").equals("PAID")) {
                         return new LedgerEntry(
-                                order, Money.CAPTURED, amount, 0, PortOneResponseMapper.mode(event));
+                                order,
+                                Money.CAPTURED,
+                                amount,
+                                0,
+                                PortOneResponseMapper.mode(event));
                     }
                     // The event does not say how much was refunded in total, so the payment is
                     // looked up.

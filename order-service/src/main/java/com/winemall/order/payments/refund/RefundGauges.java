@@ -24,7 +24,9 @@ class RefundGauges {
         this.clock = clock;
         for (var state : RefundState.values()) {
             if (!state.isPaid()) {
-                Gauge.builder("winemall.payment.refunds", () -> of(state, RefundRepository.Waiting::refunds))
+                Gauge.builder(
+                                "winemall.payment.refunds",
+                                () -> of(state, RefundRepository.Waiting::refunds))
                         .description("refunds that customers wait for")
                         .tag("state", state.name())
                         .register(meters);

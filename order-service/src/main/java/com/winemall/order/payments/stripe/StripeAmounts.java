@@ -20,8 +20,8 @@ final class StripeAmounts {
 
     private StripeAmounts() {}
 
-    /// @throws InvalidSettingException if the currency has a smaller unit than Stripe can charge, as MGA and
-    ///   the currencies with three decimals do
+    /// @throws InvalidSettingException if the currency has a smaller unit than Stripe can charge,
+    ///   as MGA and the currencies with three decimals do
     static void requireChargeable(String currency) {
         if (!isChargeable(currency)) {
             throw new InvalidSettingException(

@@ -53,7 +53,8 @@ class StripeProvider implements PaymentProvider {
     private final CurrentSettings merchant;
     private final Clock clock;
 
-    /// @throws InvalidSettingException if a setting without a default is missing, or does not suit the shop
+    /// @throws InvalidSettingException if a setting without a default is missing, or does not suit
+    ///   the shop
     StripeProvider(
             StripeSettings settings,
             ShopUrl shop,
@@ -253,7 +254,8 @@ class StripeProvider implements PaymentProvider {
                         .build();
         var key = key(charge.orderId() + "/refund/" + request.name());
         try {
-            return StripeResponseMapper.answer(calls.send(stripe -> stripe.refunds().create(params, key)));
+            return StripeResponseMapper.answer(
+                    calls.send(stripe -> stripe.refunds().create(params, key)));
         } catch (StripeApiClient.CallFailedException e) {
             if (!(e.authorization() instanceof Declined)) {
                 return new Unknown(e.reason());

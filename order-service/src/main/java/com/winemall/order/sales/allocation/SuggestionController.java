@@ -40,7 +40,11 @@ class SuggestionController {
     private final Clock clock;
 
     SuggestionController(
-            SaleRepository sales, SaleFinder known, BuyerRepository buyers, MemberClient members, Clock clock) {
+            SaleRepository sales,
+            SaleFinder known,
+            BuyerRepository buyers,
+            MemberClient members,
+            Clock clock) {
         this.sales = sales;
         this.known = known;
         this.buyers = buyers;

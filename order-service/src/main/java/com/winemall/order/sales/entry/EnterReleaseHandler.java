@@ -232,8 +232,8 @@ public class EnterReleaseHandler {
         history.add(entry.sale().id(), entry.customerId(), outcome, clock.instant());
     }
 
-    /// Returns null unless the history lists this refusal. [ReleaseAdmissionHandler] records admissions
-    /// and waitlist places, because those are stored even if their request fails.
+    /// Returns null unless the history lists this refusal. [ReleaseAdmissionHandler] records
+    /// admissions and waitlist places, because those are stored even if their request fails.
     private static @Nullable EntryOutcome refusalOf(AdmissionResult answer) {
         return switch (answer) {
             case AdmissionResult.AlreadyIn _ -> EntryOutcome.ALREADY_ENTERED;

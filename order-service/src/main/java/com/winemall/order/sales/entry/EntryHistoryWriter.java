@@ -19,9 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Adds refusals and waitlist places to the [EntryHistoryRepository] in the background (write-behind), with
-/// one statement for all that are queued. It retries while the database is slow or down. No order
-/// depends on these rows: results that do not fit the queue are counted and dropped.
+/// Adds refusals and waitlist places to the [EntryHistoryRepository] in the background
+/// (write-behind), with one statement for all that are queued. It retries while the database is
+/// slow or down. No order depends on these rows: results that do not fit the queue are counted and
+/// dropped.
 @Component
 class EntryHistoryWriter extends Worker {
 

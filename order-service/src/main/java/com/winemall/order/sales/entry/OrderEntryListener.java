@@ -25,7 +25,8 @@ class OrderEntryListener implements OrderBatchListener {
     private final AdmissionSettlementService admissions;
     private final AllocationRequestRepository requests;
 
-    OrderEntryListener(AdmissionSettlementService admissions, AllocationRequestRepository requests) {
+    OrderEntryListener(
+            AdmissionSettlementService admissions, AllocationRequestRepository requests) {
         this.admissions = admissions;
         this.requests = requests;
     }

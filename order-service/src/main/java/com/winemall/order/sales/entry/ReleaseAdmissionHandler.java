@@ -16,8 +16,8 @@ import com.winemall.order.live.CustomerUpdate;
 import com.winemall.order.live.Frame;
 import com.winemall.order.live.LiveBroadcast;
 import com.winemall.order.orders.BuyerRepository;
-import com.winemall.order.orders.OrderRecoveryService;
 import com.winemall.order.orders.OrderChangeService;
+import com.winemall.order.orders.OrderRecoveryService;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderTimes;
@@ -83,7 +83,8 @@ class ReleaseAdmissionHandler implements PoolOwner {
         this.shop = shop;
         this.cache = cache;
         this.sales = sales;
-        // SaleChangeService is looked up lazily, because it depends on the pools, which depend on this
+        // SaleChangeService is looked up lazily, because it depends on the pools, which depend on
+        // this
         // class.
         this.changes = changes;
         this.buyers = buyers;

@@ -39,7 +39,10 @@ public class TakeSharesHandler implements CommitOwner {
     private final GroupCommit<List<EnterSale>, List<AllocationOrderResult>> commits;
 
     TakeSharesHandler(
-            SaleChangeService changes, SaleRepository sales, Clock clock, TransactionOperations transaction) {
+            SaleChangeService changes,
+            SaleRepository sales,
+            Clock clock,
+            TransactionOperations transaction) {
         this.changes = changes;
         this.sales = sales;
         this.clock = clock;

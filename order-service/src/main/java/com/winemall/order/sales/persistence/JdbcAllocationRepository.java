@@ -55,7 +55,11 @@ class JdbcAllocationRepository implements AllocationRepository {
     }
 
     AllocationBalances holdings(SaleId id) {
-        var shares = jdbc.sql(SHARES).param("id", id.value()).query(JdbcAllocationRepository::share).list();
+        var shares =
+                jdbc.sql(SHARES)
+                        .param("id", id.value())
+                        .query(JdbcAllocationRepository::share)
+                        .list();
         var former = buyers.whoLeft(shares.stream().map(Share::customerId).toList());
         return new AllocationBalances(
                 shares.stream()
@@ -193,7 +197,9 @@ class JdbcAllocationRepository implements AllocationRepository {
                 .param("id", id.value())
                 .param("offset", offset)
                 .param("size", size)
-                .query(new SimplePropertyRowMapper<>(LoggedAction.class, WireNameConverterFactory.CONVERSIONS))
+                .query(
+                        new SimplePropertyRowMapper<>(
+                                LoggedAction.class, WireNameConverterFactory.CONVERSIONS))
                 .list();
     }
 

@@ -33,7 +33,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The rows of one ballot.
-record JdbcBallotRecordRepository(SaleId offer, JdbcClient jdbc, LotteryRepository lotteries, BuyerRepository buyers)
+record JdbcBallotRecordRepository(
+        SaleId offer, JdbcClient jdbc, LotteryRepository lotteries, BuyerRepository buyers)
         implements BallotRecordRepository {
 
     static final JsonMapper JSON = JsonMapper.builder().build();

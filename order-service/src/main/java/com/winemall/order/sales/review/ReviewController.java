@@ -76,7 +76,9 @@ class ReviewController {
         var found =
                 orders
                         .findAll(
-                                rows.stream().map(ReviewRepository.Row::orderId).collect(Collectors.toSet()))
+                                rows.stream()
+                                        .map(ReviewRepository.Row::orderId)
+                                        .collect(Collectors.toSet()))
                         .stream()
                         .collect(Collectors.toMap(Order::id, order -> order));
         var groups = RelatedOrders.among(rows, found);
@@ -163,7 +165,9 @@ class ReviewController {
             @Nullable String clearedBy) {
 
         static ReviewedOrder of(
-                Order order, ReviewRepository.Row row, Map<CustomerId, MemberClient.Member> people) {
+                Order order,
+                ReviewRepository.Row row,
+                Map<CustomerId, MemberClient.Member> people) {
             var member = people.get(order.customerId());
             var fulfilment = order.fulfilment();
             return new ReviewedOrder(

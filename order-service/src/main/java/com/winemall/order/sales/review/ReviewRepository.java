@@ -30,8 +30,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// The table `order_review`. Each change of a paid order of a reviewed release makes its row due
-/// for [OrderReviewJob]. An order that awaits an offline payment counts as paid here, because it can
-/// leave the shop seconds after its money.
+/// for [OrderReviewJob]. An order that awaits an offline payment counts as paid here, because it
+/// can leave the shop seconds after its money.
 @Repository
 class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPolicyProvider {
 

@@ -43,7 +43,10 @@ class EntryController {
     private final IdempotencyService idempotency;
 
     EntryController(
-            SaleEntryHandler entries, SaleFinder known, ActionsByKind actions, IdempotencyService idempotency) {
+            SaleEntryHandler entries,
+            SaleFinder known,
+            ActionsByKind actions,
+            IdempotencyService idempotency) {
         this.entries = entries;
         this.known = known;
         this.actions = actions;

@@ -39,7 +39,10 @@ class SaleCancellationController {
     private final SaleViewAssembler views;
 
     SaleCancellationController(
-            RunSaleHandler running, SaleFinder known, SaleRepository sales, SaleViewAssembler views) {
+            RunSaleHandler running,
+            SaleFinder known,
+            SaleRepository sales,
+            SaleViewAssembler views) {
         this.running = running;
         this.known = known;
         this.sales = sales;

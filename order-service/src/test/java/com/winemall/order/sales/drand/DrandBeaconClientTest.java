@@ -102,7 +102,8 @@ class DrandBeaconClientTest {
 
     private static Beacon beacon(String setting, String value) {
         var source = new MapConfigurationPropertySource(Map.of("beacon." + setting, value));
-        return new DrandBeaconClient(new Binder(source).bindOrCreate("beacon", BeaconSettings.class));
+        return new DrandBeaconClient(
+                new Binder(source).bindOrCreate("beacon", BeaconSettings.class));
     }
 
     private String signing(String signature) {

@@ -6,11 +6,11 @@ import com.winemall.product.imports.columns.ColumnReading.ReadingOption;
 import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.text.DecimalMark;
+import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.PricePer;
 import com.winemall.product.imports.text.Shelf;
 import com.winemall.product.imports.text.SizeUnit;
 import com.winemall.product.imports.text.WrittenName;
-import com.winemall.product.imports.text.NumberParser;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -365,7 +365,9 @@ final class BottlingColumns {
                                         field,
                                         field,
                                         word,
-                                        field.equals(SIZE) ? OFFERED_SIZES : CasePriceResolver.USUAL_PACKS,
+                                        field.equals(SIZE)
+                                                ? OFFERED_SIZES
+                                                : CasePriceResolver.USUAL_PACKS,
                                         null))
                         .map(Integer::valueOf);
     }

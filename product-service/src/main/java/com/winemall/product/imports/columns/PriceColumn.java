@@ -6,9 +6,9 @@ import com.winemall.product.imports.sheet.ImportMode;
 import com.winemall.product.imports.sheet.ImportOptions;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.text.DecimalMark;
+import com.winemall.product.imports.text.NumberParser;
 import com.winemall.product.imports.text.PricePer;
 import com.winemall.product.imports.text.WordLists;
-import com.winemall.product.imports.text.NumberParser;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;
@@ -177,9 +177,7 @@ final class PriceColumn {
                     FIELD,
                     Code.OTHER_CURRENCY,
                     "must be in the shop's currency, unless a priceFactor converts it");
-        } else if (isOwnFormat
-                && options.priceFactor() == null
-                && !NumberParser.isWhole(number)) {
+        } else if (isOwnFormat && options.priceFactor() == null && !NumberParser.isWhole(number)) {
             row.refuse(FIELD, "must be a whole number of minor units, such as 2299 for 22.99");
         } else if (unit == null) {
             put(row, number, usualUnit(), tax.get());

@@ -106,8 +106,7 @@ final class TextColumns {
         Stream.of("region", "subregion", "appellation", "type", "category", "style", "tags")
                 .map(row::text)
                 .filter(it -> !it.isEmpty())
-                .flatMap(
-                        it -> WordParser.countryAmong(it).or(() -> Places.countryIn(it)).stream())
+                .flatMap(it -> WordParser.countryAmong(it).or(() -> Places.countryIn(it)).stream())
                 .findFirst()
                 .ifPresent(it -> row.infer("country", it));
     }

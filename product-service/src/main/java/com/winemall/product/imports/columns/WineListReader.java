@@ -21,7 +21,8 @@ import org.springframework.stereotype.Component;
 @Component
 public class WineListReader {
 
-    private static final PhraseMatcher OTHER_PRICES = new PhraseMatcher(WordLists.read("other-prices"));
+    private static final PhraseMatcher OTHER_PRICES =
+            new PhraseMatcher(WordLists.read("other-prices"));
 
     private final RememberedAnswerRepository remembered;
     private final ColumnChoiceService choices;

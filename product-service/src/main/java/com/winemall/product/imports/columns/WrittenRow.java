@@ -27,7 +27,8 @@ final class WrittenRow {
     private final List<ImportRemark> remarks = new ArrayList<>();
 
     /// @param written a function that returns the text of a field
-    WrittenRow(int number, UnaryOperator<String> written, QuestionResolver readings, ImportMode mode) {
+    WrittenRow(
+            int number, UnaryOperator<String> written, QuestionResolver readings, ImportMode mode) {
         this.number = number;
         this.written = written;
         this.readings = readings;

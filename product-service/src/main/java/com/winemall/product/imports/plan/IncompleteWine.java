@@ -4,8 +4,8 @@ import com.winemall.product.catalogue.WineStatus;
 import com.winemall.product.imports.sheet.ImportRemark;
 import com.winemall.product.imports.sheet.ImportRemark.Code;
 import com.winemall.product.imports.sheet.ProductSheet;
-import com.winemall.product.imports.text.ProducerNames;
 import com.winemall.product.imports.text.NumberParser;
+import com.winemall.product.imports.text.ProducerNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -95,8 +95,7 @@ public record IncompleteWine(
             var value = values.get(remark.field());
             if (value == null || !(remark.fault() || remark.code() == Code.NO_PRODUCER)) {
                 open.add(remark);
-            } else if (remark.field().equals("vintage")
-                    && value.equals(NumberParser.NON_VINTAGE)) {
+            } else if (remark.field().equals("vintage") && value.equals(NumberParser.NON_VINTAGE)) {
                 cells.put("nonVintage", "true");
             } else {
                 cells.put(remark.field(), value);

@@ -39,7 +39,11 @@ class JdbcStockRepository implements StockRepository {
     private final JdbcAllotmentRepository allotments;
     private final JdbcEarmarkRepository earmarks;
 
-    JdbcStockRepository(JdbcClient jdbc, JdbcHoldRepository holds, JdbcAllotmentRepository allotments, JdbcEarmarkRepository earmarks) {
+    JdbcStockRepository(
+            JdbcClient jdbc,
+            JdbcHoldRepository holds,
+            JdbcAllotmentRepository allotments,
+            JdbcEarmarkRepository earmarks) {
         this.jdbc = jdbc;
         this.holds = holds;
         this.allotments = allotments;

@@ -46,7 +46,8 @@ class GuessedColumnsTest {
         "Magnum, true"
     })
     void a_title_can_make_the_proposed_prices_doubtful(String title, boolean isDoubtful) {
-        var sheet = WineListReader.sheet("Name;Type;%s\nAmsel;Red;12".formatted(title).getBytes(UTF_8));
+        var sheet =
+                WineListReader.sheet("Name;Type;%s\nAmsel;Red;12".formatted(title).getBytes(UTF_8));
         var file = ColumnMapping.read(WineListLayout.LAYOUT, sheet, ColumnChoice.NONE);
 
         assertThat(WineList.priceFields(file)).hasSize(1);

@@ -14,7 +14,8 @@ public final class SimulatedMails {
     /// Returns the mail that the customer gets for an event or an outcome of an order.
     public static Optional<MailContent> of(Message message) {
         return message instanceof OrderEvent event
-                ? Optional.ofNullable(OrderMailFactory.mailOf(event)).map(OrderMailFactory.ToCustomer::content)
+                ? Optional.ofNullable(OrderMailFactory.mailOf(event))
+                        .map(OrderMailFactory.ToCustomer::content)
                 : Optional.ofNullable(OutcomeMailFactory.contentOf((OrderOutcome) message, null));
     }
 

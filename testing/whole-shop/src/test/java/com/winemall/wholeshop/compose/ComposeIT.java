@@ -234,7 +234,8 @@ class ComposeIT {
     private static ConditionFactory eventually() {
         return await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
-                .ignoreExceptionsMatching(
-                        e -> e instanceof UnexpectedResponseException || e instanceof UncheckedIOException);
+                .ignoreExceptionsMatching(e ->
+                        e instanceof UnexpectedResponseException
+                                || e instanceof UncheckedIOException);
     }
 }

@@ -48,7 +48,8 @@ record Context(MallHome home, Settings settings, Parts parts) {
 
     void refuseUnlessScalable(String service) {
         if (service.equals("gateway")) {
-            throw new CommandFailedException("The gateway cannot be scaled or replaced: it has no load balancer");
+            throw new CommandFailedException(
+                    "The gateway cannot be scaled or replaced: it has no load balancer");
         }
         if (!parts.areSeparate()) {
             throw new CommandFailedException(

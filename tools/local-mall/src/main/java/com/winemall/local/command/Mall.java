@@ -69,8 +69,8 @@ public final class Mall {
         System.exit(commandLine.execute(arguments));
     }
 
-    /// Prints a [CommandFailedException], which the user can solve, as one line; anything else is a defect and
-    /// gets its stack trace.
+    /// Prints a [CommandFailedException], which the user can solve, as one line; anything else is a
+    /// defect and gets its stack trace.
     private static int failed(
             Exception failure, CommandLine commandLine, CommandLine.ParseResult parsed)
             throws Exception {
@@ -201,7 +201,8 @@ public final class Mall {
         context.refuseUnlessScalable(service);
         context.refuseUnlessOpen();
         if (context.parts().instances(service).stream().noneMatch(Part::isRunning)) {
-            throw new CommandFailedException(service + " is not running; start it with ./mall start " + service);
+            throw new CommandFailedException(
+                    service + " is not running; start it with ./mall start " + service);
         }
         new ServiceScaler(context.home(), context.parts(), out()).roll(service);
         out().println(service + " was replaced");

@@ -166,7 +166,8 @@ public final class PartStarter {
         }
     }
 
-    /// @throws CommandFailedException if another program listens on the port of a part that does not run
+    /// @throws CommandFailedException if another program listens on the port of a part that does
+    ///   not run
     static void refuseTakenPorts(List<Part> parts) {
         List<String> problems = new ArrayList<>();
         for (var part : parts.stream().filter(it -> !it.isRunning()).toList()) {

@@ -152,13 +152,15 @@ public final class UpCommand implements Runnable {
             throw new CommandFailedException("--limits must be wide or production, not " + limits);
         }
         if (!List.of("OFF", "ORDER", "ACCESS").contains(adultCheck)) {
-            throw new CommandFailedException("--adult-check must be OFF, ORDER or ACCESS, not " + adultCheck);
+            throw new CommandFailedException(
+                    "--adult-check must be OFF, ORDER or ACCESS, not " + adultCheck);
         }
         if (port < 1 || port > 65_535) {
             throw new CommandFailedException("--port must be between 1 and 65535, not " + port);
         }
         if (!paymentWindow.isPositive() || !reservationWindow.isPositive()) {
-            throw new CommandFailedException("--payment-window and --reservation-window must be positive");
+            throw new CommandFailedException(
+                    "--payment-window and --reservation-window must be positive");
         }
         return new Settings(
                 port,

@@ -50,7 +50,11 @@ public final class AllocationDemo extends Demo {
 
     /// @param crash an action that kills order-service and waits until it is ready again
     public AllocationDemo(
-            MallClient mall, MailboxClient mailbox, String adminToken, Runnable crash, PrintWriter out) {
+            MallClient mall,
+            MailboxClient mailbox,
+            String adminToken,
+            Runnable crash,
+            PrintWriter out) {
         super(mall, adminToken, out);
         this.mailbox = mailbox;
         this.crash = crash;

@@ -65,7 +65,8 @@ record PaymentIntent(
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
     static void checkId(String field, String id) {
-        InvalidParameterException.unless(id != null && ID.matcher(id).matches(), field, "must match " + ID);
+        InvalidParameterException.unless(
+                id != null && ID.matcher(id).matches(), field, "must match " + ID);
     }
 
     PaymentIntent {

@@ -1,12 +1,12 @@
 package com.winemall.simulators.payments;
 
-import com.winemall.simulators.web.FaultInjector;
 import com.winemall.simulators.web.ConnectionValve;
-import com.winemall.simulators.web.Sleeper;
+import com.winemall.simulators.web.FaultInjector;
 import com.winemall.simulators.web.IdempotencyKeys;
 import com.winemall.simulators.web.InvalidParameterException;
 import com.winemall.simulators.web.Problems;
 import com.winemall.simulators.web.SimulatedFailureException;
+import com.winemall.simulators.web.Sleeper;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,8 @@ class PaymentIntentController {
     private final FaultInjector behaviour;
     private final Sleeper delays;
 
-    PaymentIntentController(PaymentIntentRepository payments, FaultInjector behaviour, Sleeper delays) {
+    PaymentIntentController(
+            PaymentIntentRepository payments, FaultInjector behaviour, Sleeper delays) {
         this.payments = payments;
         this.behaviour = behaviour;
         this.delays = delays;

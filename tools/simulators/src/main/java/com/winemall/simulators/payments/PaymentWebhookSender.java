@@ -1,8 +1,8 @@
 package com.winemall.simulators.payments;
 
 import com.winemall.simulators.web.CallbackClient;
-import com.winemall.simulators.web.Sleeper;
 import com.winemall.simulators.web.SignedCallbackClient;
+import com.winemall.simulators.web.Sleeper;
 import jakarta.annotation.PreDestroy;
 import java.time.Clock;
 import java.util.Map;

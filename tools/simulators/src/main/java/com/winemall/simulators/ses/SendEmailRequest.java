@@ -26,7 +26,8 @@ record SendEmailRequest(JsonNode body) {
         var content = simple.isObject() ? simple(simple) : raw(raw);
         var recipients = body.path("Destination").isObject() ? destination() : content.recipients();
         if (recipients.isEmpty() || recipients.size() > RECIPIENTS_MAX) {
-            throw new BadRequestException("An email has from 1 to " + RECIPIENTS_MAX + " recipients");
+            throw new BadRequestException(
+                    "An email has from 1 to " + RECIPIENTS_MAX + " recipients");
         }
         var from = body.path("FromEmailAddress").asString(String.join(",", content.from()));
         return new ReceivedEmail(

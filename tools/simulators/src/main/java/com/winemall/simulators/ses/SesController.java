@@ -25,7 +25,11 @@ class SesController {
     private final FaultInjector behaviour;
     private final Clock clock;
 
-    SesController(EmailRepository emails, FeedbackPublisher feedback, FaultInjector behaviour, Clock clock) {
+    SesController(
+            EmailRepository emails,
+            FeedbackPublisher feedback,
+            FaultInjector behaviour,
+            Clock clock) {
         this.emails = emails;
         this.feedback = feedback;
         this.behaviour = behaviour;

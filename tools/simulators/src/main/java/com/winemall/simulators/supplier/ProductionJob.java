@@ -2,8 +2,8 @@ package com.winemall.simulators.supplier;
 
 import com.winemall.simulators.supplier.ProductionOrder.Delivery;
 import com.winemall.simulators.web.CallbackClient;
-import com.winemall.simulators.web.Sleeper;
 import com.winemall.simulators.web.SignedCallbackClient;
+import com.winemall.simulators.web.Sleeper;
 import jakarta.annotation.PreDestroy;
 import java.net.URI;
 import java.time.Clock;
@@ -38,7 +38,11 @@ class ProductionJob {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     ProductionJob(
-            ProductionOrderRepository orders, Customer mall, JsonMapper json, Clock clock, Sleeper delays) {
+            ProductionOrderRepository orders,
+            Customer mall,
+            JsonMapper json,
+            Clock clock,
+            Sleeper delays) {
         var callback = new CallbackClient(mall.deliveriesTo(), Long.MAX_VALUE);
         this.orders = orders;
         this.customer = new SignedCallbackClient(callback, mall.deliveriesSecret(), json, clock);

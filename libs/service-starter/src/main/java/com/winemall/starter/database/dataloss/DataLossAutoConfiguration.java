@@ -5,5 +5,10 @@ import org.springframework.context.annotation.Import;
 
 /// Provides [DataLossService].
 @AutoConfiguration
-@Import({HeartbeatTopicClient.class, DataLossDetector.class, DataLossService.class, DataLossRepository.class})
+@Import({
+    HeartbeatTopicClient.class,
+    DataLossDetector.class,
+    DataLossService.class,
+    DataLossRepository.class
+})
 public class DataLossAutoConfiguration {}

@@ -128,6 +128,7 @@ public class HeartbeatTopicClient implements DisposableBean {
             @JsonProperty("lastRewindAt") @Nullable Instant lastLossAt) {}
 
     /// @param isOpen whether the database has an open [DataLoss]
-    /// @param lastNoticedAt the detection time of the last loss; see [DataLossService#lastNoticedAt]
+    /// @param lastNoticedAt the detection time of the last loss; see
+    ///   [DataLossService#lastNoticedAt]
     public record DataLossState(boolean isOpen, @Nullable Instant lastNoticedAt) {}
 }

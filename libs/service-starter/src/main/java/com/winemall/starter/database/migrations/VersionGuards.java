@@ -16,8 +16,8 @@ final class VersionGuards {
 
     private VersionGuards() {}
 
-    /// @throws InvalidSettingException if such data exists; the message names the data and the backup to
-    ///   restore
+    /// @throws InvalidSettingException if such data exists; the message names the data and the
+    ///   backup to restore
     static void requireKnownData(JdbcClient jdbc, List<MigrationInfo> migrations) {
         var unknown =
                 guards(jdbc).stream()

@@ -45,7 +45,10 @@ final class OutboxSender extends Worker {
     private long lastDeletion = System.nanoTime();
 
     OutboxSender(
-            OutboxRepository table, MessagePublisher publisher, OutboxLimits limits, RushDetector rush) {
+            OutboxRepository table,
+            MessagePublisher publisher,
+            OutboxLimits limits,
+            RushDetector rush) {
         super("outbox");
         this.table = table;
         this.publisher = publisher;

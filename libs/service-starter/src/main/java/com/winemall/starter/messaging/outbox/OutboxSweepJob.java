@@ -21,7 +21,10 @@ class OutboxSweepJob implements PollingJob {
     private volatile OutboxRepository.Depth depth = new OutboxRepository.Depth(0, 0, Duration.ZERO);
 
     OutboxSweepJob(
-            OutboxRepository table, OutboxSender sender, OutboxLimits limits, MeterRegistry meters) {
+            OutboxRepository table,
+            OutboxSender sender,
+            OutboxLimits limits,
+            MeterRegistry meters) {
         this.table = table;
         this.sender = sender;
         this.limits = limits;

@@ -25,7 +25,8 @@ public class IdempotencyService {
     private final TransactionOperations transaction;
     private final JsonMapper json;
 
-    IdempotencyService(IdempotencyKeyRepository answers, TransactionOperations transaction, JsonMapper json) {
+    IdempotencyService(
+            IdempotencyKeyRepository answers, TransactionOperations transaction, JsonMapper json) {
         this.answers = answers;
         this.transaction = transaction;
         this.json = json;

@@ -164,7 +164,8 @@ class GroupCommitTest {
                                 .mapToObj(i -> "waiting " + i)
                                 .toArray(String[]::new));
 
-        assertThatThrownBy(() -> commits.commit("one too many")).isInstanceOf(OverloadedException.class);
+        assertThatThrownBy(() -> commits.commit("one too many"))
+                .isInstanceOf(OverloadedException.class);
 
         firstMayGoOn.countDown();
         first.join();
@@ -183,14 +184,16 @@ class GroupCommitTest {
 
         var stopping = CompletableFuture.runAsync(commits::stop);
         await().until(() -> !commits.isRunning());
-        assertThatThrownBy(() -> commits.commit("too late")).isInstanceOf(OverloadedException.class);
+        assertThatThrownBy(() -> commits.commit("too late"))
+                .isInstanceOf(OverloadedException.class);
         assertThat(stopping).isNotDone();
         firstMayGoOn.countDown();
 
         stopping.join();
         assertThat(first.join()).isEqualTo("done first");
         assertThat(accepted).extracting(CompletableFuture::join).containsExactly(done("ab"));
-        assertThatThrownBy(() -> commits.commit("later still")).isInstanceOf(OverloadedException.class);
+        assertThatThrownBy(() -> commits.commit("later still"))
+                .isInstanceOf(OverloadedException.class);
     }
 
     @Test

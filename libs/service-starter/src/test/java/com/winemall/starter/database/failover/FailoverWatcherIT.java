@@ -108,7 +108,8 @@ class FailoverWatcherIT {
         }
     }
 
-    /// [PostgresSocketFactory] explains why pgjdbc 42.7.14 on JDK 25 takes twice its timeout otherwise.
+    /// [PostgresSocketFactory] explains why pgjdbc 42.7.14 on JDK 25 takes twice its timeout
+    /// otherwise.
     @Test
     void a_statement_to_a_silent_server_fails_after_one_timeout() throws Exception {
         var timeout = Duration.ofSeconds(3);

@@ -54,7 +54,8 @@ final class BallotOutcomePublisher {
         var wines =
                 offer.items().stream()
                         .map(it ->
-                                OutcomeFile.Wine.of(it.shrinkage, BallotOrderAllocator.unitsOf(it), false))
+                                OutcomeFile.Wine.of(
+                                        it.shrinkage, BallotOrderAllocator.unitsOf(it), false))
                         .toList();
         return new OutcomeFile(0, "", wines);
     }
@@ -63,14 +64,16 @@ final class BallotOutcomePublisher {
     /// [#store] at the end of this one.
     ///
     /// @return empty before the result is published, and if version 1.0.0 has closed the list
-    static Optional<BallotOutcomePublisher> caughtUp(LockedOffer offer, @Nullable String resultHash) {
+    static Optional<BallotOutcomePublisher> caughtUp(
+            LockedOffer offer, @Nullable String resultHash) {
         var records = offer.first().records.ballot();
         // This comes first, so that a change which is committed later makes the ballot due again.
         records.forgetOrderChanges();
         if (resultHash == null) {
             return Optional.empty();
         }
-        var outcomes = records.outcomes().map(it -> new BallotOutcomePublisher(offer, it, resultHash));
+        var outcomes =
+                records.outcomes().map(it -> new BallotOutcomePublisher(offer, it, resultHash));
         outcomes.ifPresent(it -> it.catchUp(records.followedLots()));
         return outcomes;
     }

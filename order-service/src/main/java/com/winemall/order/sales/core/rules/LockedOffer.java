@@ -20,7 +20,8 @@ public final class LockedOffer {
     private List<LockedSale> items;
     private List<LockedSale> removed = List.of();
 
-    public LockedOffer(Offer stored, Function<SaleId, SaleRecordRepository> records, SaleContext context) {
+    public LockedOffer(
+            Offer stored, Function<SaleId, SaleRecordRepository> records, SaleContext context) {
         this.records = records;
         items =
                 stored.items().stream()

@@ -170,7 +170,11 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
 
     @Override
     public List<BallotLot> lastWithoutOrder(SaleId item, int max) {
-        return of(item).filter(InMemoryBallotRecordRepository::awaitsOrder).toList().reversed().stream()
+        return of(item)
+                .filter(InMemoryBallotRecordRepository::awaitsOrder)
+                .toList()
+                .reversed()
+                .stream()
                 .limit(max)
                 .toList();
     }
@@ -192,7 +196,9 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
                         .map(orderOf)
                         .mapToInt(WonOrder::unitsKept)
                         .sum(),
-                of(item).filter(InMemoryBallotRecordRepository::awaitsOrder).mapToInt(BallotLot::granted).sum());
+                of(item).filter(InMemoryBallotRecordRepository::awaitsOrder)
+                        .mapToInt(BallotLot::granted)
+                        .sum());
     }
 
     @Override

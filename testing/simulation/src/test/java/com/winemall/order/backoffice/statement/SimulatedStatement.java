@@ -11,8 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Does what [MoneyMovementRepository] does, for rows in memory. It is in this package to reach the real
-/// [PaidOrder].
+/// Does what [MoneyMovementRepository] does, for rows in memory. It is in this package to reach the
+/// real [PaidOrder].
 public final class SimulatedStatement {
 
     private SimulatedStatement() {}
