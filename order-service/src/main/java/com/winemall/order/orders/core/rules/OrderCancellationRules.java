@@ -2,7 +2,6 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.order.Order;
