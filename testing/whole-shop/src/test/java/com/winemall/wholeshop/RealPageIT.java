@@ -208,6 +208,8 @@ class RealPageIT {
         Set<String> cached = new HashSet<>();
         return sent.stream()
                 .filter(it -> !it.startsWith("GET /assets/") || cached.add(it))
+                // The benchmark models production, which has no local navigation bar.
+                .filter(it -> !it.equals("GET /local-bar.js"))
                 .map(it ->
                         it.replaceAll("[0-9a-f-]{36}", "ID")
                                 .replaceAll("(\"key\":|\\?paymentKey=|\\?then=).*", ""))
