@@ -20,7 +20,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Serves each page URL with one of the [HtmlDocumentRenderer], or with the [WaitingPage].
+/// Serves each page URL with a document from [HtmlDocumentRenderer], or with the [WaitingPage].
 @Component
 class DocumentRoute implements DirectRoute {
 

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /// Renders the HTML shells of the storefront and the console. Routing is client-side, so pages
-/// differ only in their [HtmlHead] and [PreloadRenderer]. Each variant is cached for one second.
+/// differ only in their [HtmlHead] and preloaded responses. Each variant is cached for one second.
 @Component
 class HtmlDocumentRenderer {
 
