@@ -80,6 +80,7 @@ public sealed interface FulfilmentMail extends MailContent.AboutOrder {
 
     /// @param refused true if staff have refused it, and false if the customer keeps the wine
     /// @param message the reason that staff wrote for the customer
-    record WithdrawalEnded(OrderId orderId, Line line, boolean refused, @Nullable String message)
+    record WithdrawalEnded(
+            OrderId orderId, Line line, boolean refused, @Personal @Nullable String message)
             implements FulfilmentMail {}
 }

@@ -301,7 +301,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             OrderId orderId,
             Amount amount,
             @Nullable String settlement,
-            @Nullable String message,
+            @Personal @Nullable String message,
             List<Line> removed,
             List<Line> kept,
             @Nullable Amount repriced,

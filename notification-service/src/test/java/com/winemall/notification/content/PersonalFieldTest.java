@@ -1,0 +1,30 @@
+package com.winemall.notification.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class PersonalFieldTest {
+
+    @Test
+    void every_staff_message_about_an_order_is_erased_with_the_account() {
+        var kinds =
+                Stream.of(MailKind.values())
+                        .filter(MailKind::isAboutOrder)
+                        .filter(PersonalFieldTest::hasMessage)
+                        .toList();
+
+        assertThat(kinds)
+                .contains(MailKind.ORDER_CANCELED, MailKind.ORDER_REFUNDED)
+                .allSatisfy(kind ->
+                        assertThat(PersonalField.of(kind))
+                                .contains(new PersonalField(List.of("message"), true)));
+    }
+
+    private static boolean hasMessage(MailKind kind) {
+        return Stream.of(kind.contentType().getRecordComponents())
+                .anyMatch(it -> it.getName().equals("message"));
+    }
+}
