@@ -23,6 +23,7 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.member.Member;
+import com.winemall.user.member.MemberNotFoundException;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.PasswordVerifier;
@@ -259,9 +260,7 @@ class MemberController {
         return members.findOneById(id)
                 .filter(_ -> caller.isStaff() || caller.id().value().equals(id))
                 .map(Member::profile)
-                .orElseThrow(() ->
-                        new ProblemException(
-                                CommonProblem.NOT_FOUND, "No member has the id " + id));
+                .orElseThrow(() -> new MemberNotFoundException(id));
     }
 
     @Operation(

@@ -19,6 +19,7 @@ import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.DeleteAccountHandler;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEventPublisher;
+import com.winemall.user.member.MemberNotFoundException;
 import com.winemall.user.member.MemberRepository;
 import com.winemall.user.session.RevocationRepository;
 import com.winemall.user.session.SessionRepository;
@@ -103,7 +104,7 @@ class CustomerRecordController {
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/record")
     CustomerRecord customerRecord(@PathVariable UUID id) {
-        return recordOf(members.findOneById(id).orElseThrow(() -> notFound(id)));
+        return recordOf(members.findOneById(id).orElseThrow(() -> new MemberNotFoundException(id)));
     }
 
     /// @param id the customer ID
@@ -239,11 +240,7 @@ class CustomerRecordController {
     }
 
     private Member locked(UUID id) {
-        return members.findLockedById(id).orElseThrow(() -> notFound(id));
-    }
-
-    static ProblemException notFound(UUID id) {
-        return new ProblemException(CommonProblem.NOT_FOUND, "No member has the id " + id);
+        return members.findLockedById(id).orElseThrow(() -> new MemberNotFoundException(id));
     }
 
     /// The merchant's records about a customer.
