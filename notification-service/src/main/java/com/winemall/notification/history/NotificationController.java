@@ -151,7 +151,7 @@ class NotificationController {
         boolean due = resends.resend(mailId, caller.name());
         var mail = queries.find(mailId).orElseThrow(() -> notFound(id));
         if (due) {
-            log.atInfo().addKeyValue("mailId", id).log("mail will be sent again on request");
+            log.atInfo().addKeyValue("mailId", id).log("email resend requested");
             return mail;
         }
         throw queries.isSuppressed(mailId)

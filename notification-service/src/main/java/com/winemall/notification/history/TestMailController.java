@@ -80,7 +80,7 @@ class TestMailController {
         log.atInfo()
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("mailId", id)
-                .log("test mail requested");
+                .log("test email requested");
         return lastMail();
     }
 

@@ -15,11 +15,11 @@ class MissingEmailGateway implements EmailGateway {
     private static final Logger log = LoggerFactory.getLogger(MissingEmailGateway.class);
 
     MissingEmailGateway() {
-        log.warn("no mail provider is set up, so no mail is sent; see docs/settings.md");
+        log.warn("no email provider is configured, so no email is sent; see docs/settings.md");
     }
 
     @Override
     public SendResult send(Email email) {
-        return new SendResult.Postponed("no mail provider is set up");
+        return new SendResult.Postponed("no email provider is configured");
     }
 }

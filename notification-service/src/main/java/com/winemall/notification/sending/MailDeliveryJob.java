@@ -145,7 +145,7 @@ class MailDeliveryJob extends LeasedJob<ClaimedMail> {
             finish(mail, email, metrics.timed(() -> gateway.send(email)));
         } else {
             logged(mail, Level.WARN)
-                    .log("mail claim expired before sending, or mail was withdrawn");
+                    .log("email claim expired before sending, or email was withdrawn");
         }
     }
 
@@ -153,7 +153,7 @@ class MailDeliveryJob extends LeasedJob<ClaimedMail> {
         try {
             return writer.write(mail);
         } catch (RuntimeException e) {
-            logged(mail, Level.ERROR).setCause(e).log("mail could not be rendered");
+            logged(mail, Level.ERROR).setCause(e).log("email could not be rendered");
             return null;
         }
     }
@@ -164,31 +164,31 @@ class MailDeliveryJob extends LeasedJob<ClaimedMail> {
         var attempt = attempt(mail, email, result);
         try {
             if (!retries.<Boolean>execute(() -> store(attempt))) {
-                logged(mail, Level.WARN).log("mail result ignored: claimed by another instance");
+                logged(mail, Level.WARN).log("email result ignored: claimed by another instance");
                 return;
             }
         } catch (RetryException e) {
-            logged(mail, Level.ERROR).setCause(e).log("mail result could not be stored");
+            logged(mail, Level.ERROR).setCause(e).log("email result could not be stored");
             return;
         }
         metrics.count(attempt.status(), mail.kind().name());
         switch (attempt.result()) {
             case SendResult.Sent(var messageId) ->
-                    logged(mail, Level.INFO).addKeyValue("messageId", messageId).log("mail sent");
+                    logged(mail, Level.INFO).addKeyValue("messageId", messageId).log("email sent");
             case SendResult.Postponed(var reason) ->
                     logged(mail, Level.WARN)
                             .addKeyValue("attempts", mail.attempts())
                             .addKeyValue("retryIn", attempt.retryIn())
                             .addKeyValue("reason", reason)
-                            .log("mail not sent; will be retried");
+                            .log("email not sent; will be retried");
             case SendResult.Failed(var reason) ->
-                    logged(mail, Level.ERROR).addKeyValue("reason", reason).log("mail failed");
+                    logged(mail, Level.ERROR).addKeyValue("reason", reason).log("email failed");
             case SendResult.Bounced(var reason) ->
-                    logged(mail, Level.WARN).addKeyValue("reason", reason).log("mail bounced");
+                    logged(mail, Level.WARN).addKeyValue("reason", reason).log("email bounced");
             case SendResult.InDoubt(var reason) ->
                     logged(mail, Level.WARN)
                             .addKeyValue("reason", reason)
-                            .log("mail in doubt: the provider may have sent it");
+                            .log("email in doubt: the provider may have sent it");
         }
     }
 

@@ -48,7 +48,7 @@ class MailSweepJob implements PollingJob {
                     .addKeyValue("mailId", mail.id())
                     .addKeyValue("kind", mail.kind())
                     .log(
-                            "mail in doubt: the sending instance crashed during the call to the provider");
+                            "email in doubt: the sending instance crashed during the provider request");
         }
         recipients.releaseOverlooked();
         return 0;

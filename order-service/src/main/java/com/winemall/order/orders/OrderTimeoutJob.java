@@ -55,7 +55,7 @@ class OrderTimeoutJob implements PollingJob {
                 log.atWarn()
                         .addKeyValue("orderId", order.id())
                         .addKeyValue("status", order.status())
-                        .log("no answer from the saga; repeating the order's last event");
+                        .log("no response from the saga; resending the order's last event");
             }
         }
         return due.size();

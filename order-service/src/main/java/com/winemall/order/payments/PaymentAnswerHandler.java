@@ -42,7 +42,7 @@ class PaymentAnswerHandler {
             log.atInfo()
                     .addKeyValue("orderId", asked.orderId())
                     .addKeyValue("answer", answer)
-                    .log("stale payment answer ignored");
+                    .log("stale payment result ignored");
             return Optional.empty();
         }
         meters.counter("winemall.payment.answers", "answer", answer.getClass().getSimpleName())
@@ -56,7 +56,7 @@ class PaymentAnswerHandler {
                 .addKeyValue("attempt", asked.attempt())
                 .addKeyValue("status", asked.status())
                 .addKeyValue("answer", answer)
-                .log("payment answered");
+                .log("payment result received");
         return Optional.of(locked.order());
     }
 }

@@ -190,6 +190,6 @@ public class ConfirmEmailHandler {
         log.atInfo()
                 .addKeyValue("customerId", member.id())
                 .addKeyValue("changed", changed)
-                .log("e-mail address confirmed");
+                .log("email address confirmed");
     }
 }

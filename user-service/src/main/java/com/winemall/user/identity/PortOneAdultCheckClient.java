@@ -103,7 +103,7 @@ class PortOneAdultCheckClient implements AdultCheck {
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("reason", e.getClass().getSimpleName())
-                    .log("identification agency did not answer");
+                    .log("identity verification provider did not respond");
             return new Answer.NoAnswer();
         }
     }
