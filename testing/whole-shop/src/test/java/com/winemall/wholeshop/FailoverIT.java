@@ -40,7 +40,7 @@ class FailoverIT {
 
     private static final String CANCELLED_MAIL = ".*(has been cancelled|취소되었습니다).*";
     private static final String REFUNDED_MAIL = ".*(refund has been issued|환불이 완료).*";
-    private static final String PAID_MAIL = ".*(received your payment|결제가 완료).*";
+    private static final String PAID_MAIL = ".*(payment received|결제가 완료).*";
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();
 
