@@ -4,6 +4,7 @@ import static com.winemall.k8s.Terminal.block;
 import static com.winemall.k8s.Terminal.line;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,13 @@ class TrialOnClusterIT {
     private static final String MIGRATIONS = " --selector app.kubernetes.io/component=migration";
     private static final String CUSTOMER =
             Project.K8S.resolve("src/test/resources/cluster/customer").toString();
+
+    /// With two replicas, both versions of these services share their tables and partitions during
+    /// the upgrade.
+    private static final List<String> REPLICATED = List.of("order-service", "order-orchestrator");
+
+    private static final String REPLICAS =
+            REPLICATED.stream().map(" --set services.%s.replicas=2"::formatted).collect(joining());
 
     /// With an image of their own, the simulators take payments during the upgrade.
     private static final String VALUES =
@@ -45,19 +54,21 @@ class TrialOnClusterIT {
         assumeTrue(Files.exists(PREVIOUS), "Run testing/release/build-previous first");
         var previous = version(PREVIOUS);
         var present = version(Project.ROOT);
-        var upgrade = line("in-turns helm upgrade").replaceAll("tag=\\S+", "tag=" + present);
+        var install = block("--set trial=true").replace("trial=true", "trial=true" + REPLICAS);
+        var upgrade =
+                line("in-turns helm upgrade").replaceAll("tag=\\S+", "tag=" + present + REPLICAS);
         terminal = new Terminal(directory);
         try (var _ = terminal) {
             terminal.createNamespace("winemall", block("kubectl create namespace"));
             terminal.checkOut(PREVIOUS);
-            terminal.run(block("--set trial=true") + block("wines.json"));
-            assertThat(servicesOf(previous)).containsExactlyInAnyOrderElementsOf(orderOfUpdates());
+            terminal.run(install + block("wines.json"));
+            assertThat(servicesOf(previous)).containsExactlyInAnyOrderElementsOf(podsInUpgradeOrder());
             var wines = terminal.run("jq length tools/local-mall/src/main/resources/wines.json");
             startCustomer(previous);
 
             terminal.checkOut(Project.ROOT);
             terminal.run(VALUES.formatted(previous) + upgrade);
-            assertThat(servicesOf(present)).isEqualTo(orderOfUpdates());
+            assertThat(servicesOf(present)).isEqualTo(podsInUpgradeOrder());
             assertShopSells(wines);
 
             var jobs = "kubectl get job --output 'jsonpath={.items[*].metadata.uid}'" + MIGRATIONS;
@@ -68,7 +79,7 @@ class TrialOnClusterIT {
                     .doesNotContain(firstJobs);
 
             terminal.run(line("in-turns helm rollback"));
-            assertThat(servicesOf(previous)).isEqualTo(orderOfUpdates().reversed());
+            assertThat(servicesOf(previous)).isEqualTo(podsInUpgradeOrder().reversed());
             assertShopSells(wines);
 
             var orders = stopCustomer();
@@ -113,7 +124,7 @@ class TrialOnClusterIT {
         return terminal.run("jq -c '%s' answer.json".formatted(filter));
     }
 
-    /// Returns the services that have a pod of this version, in the order of their start.
+    /// Returns the service of each pod that has this version, in the order of their start.
     private List<String> servicesOf(String version) throws IOException {
         return terminal.run(
                         """
@@ -165,9 +176,11 @@ class TrialOnClusterIT {
         return await().pollInSameThread().pollInterval(ofSeconds(2)).atMost(ofMinutes(3));
     }
 
-    private static List<String> orderOfUpdates() {
+    private static List<String> podsInUpgradeOrder() {
         var lines = Shop.read(Project.ROOT.resolve("deploy/order-of-updates.txt")).lines();
-        return lines.filter(it -> it.matches("[a-z-]+")).toList();
+        return lines.filter(it -> it.matches("[a-z-]+"))
+                .flatMap(it -> REPLICATED.contains(it) ? Stream.of(it, it) : Stream.of(it))
+                .toList();
     }
 
     private static String version(Path root) {
