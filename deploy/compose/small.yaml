@@ -32,7 +32,7 @@ services:
     extends: {file: compose.yaml, service: https}
 
   shop:
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/all-in-one:${WINEMALL_TAG:-1.2.0-SNAPSHOT}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/all-in-one:${WINEMALL_TAG:-1.2.0}
     restart: unless-stopped
     logging: *logging
     read_only: true

@@ -2,6 +2,6 @@ apiVersion: v2
 name: winemall
 description: A shop for wines that run out
 type: application
-version: 1.2.0-SNAPSHOT
-appVersion: "1.2.0-SNAPSHOT"
+version: 1.2.0
+appVersion: "1.2.0"
 kubeVersion: ">=1.30.0-0"
