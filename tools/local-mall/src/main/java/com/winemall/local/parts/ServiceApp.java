@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Properties;
 import java.util.jar.Attributes.Name;
 import java.util.jar.JarFile;
-import java.util.stream.StreamSupport;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,7 +33,7 @@ record ServiceApp(String classPath, String mainClass) {
     static ServiceApp of(MallHome home, String module, boolean runs) {
         var service = Path.of(module).getFileName().toString();
         var all = home.apps().resolve(service);
-        var built = built(home.build().resolve(module));
+        var built = executableJar(home.build().resolve(module));
         var directory = all.resolve(fingerprint(built));
         var stored = directory.resolve("app.json");
         if (Files.exists(stored)) {
@@ -55,16 +55,18 @@ record ServiceApp(String classPath, String mainClass) {
         }
     }
 
-    private static Path built(Path module) {
+    /// Returns the executable jar of the version that Maven packaged last. The jars of other
+    /// versions stay in `target` until it is cleaned, and all of them have the same timestamp.
+    static Path executableJar(Path module) {
         var target = module.resolve("target");
-        try (var jars = Files.newDirectoryStream(target, module.getFileName() + "-*-exec.jar")) {
-            // The jars of earlier versions stay in the directory until it is cleaned.
-            return StreamSupport.stream(jars.spliterator(), false)
-                    .max(Comparator.comparingLong(jar -> jar.toFile().lastModified()))
-                    .orElseThrow(() -> new IllegalStateException(module + " is not built"));
+        var lastBuild = new Properties();
+        try (var in = Files.newInputStream(target.resolve("maven-archiver/pom.properties"))) {
+            lastBuild.load(in);
         } catch (IOException e) {
             throw new UncheckedIOException(module + " is not built", e);
         }
+        return target.resolve(
+                "%s-%s-exec.jar".formatted(module.getFileName(), lastBuild.getProperty("version")));
     }
 
     private static String fingerprint(Path jar) {
