@@ -87,7 +87,7 @@ class InstallationIT {
         merchant.awaitStock(wine, BOTTLES - 2);
         assertShopRuns(present);
 
-        assertGoingBackIsRefused(previous);
+        assertNewerDataBlocksRollback(merchant, previous);
         server.run(guide.restore(backup));
 
         assertShopRuns(previous);
@@ -165,14 +165,20 @@ class InstallationIT {
         return server.getByHttps("/api/invoices/" + id + "/pdf", merchant.token());
     }
 
-    private void assertGoingBackIsRefused(String previous) throws IOException {
+    /// The data must be new in this version, so it changes with each release.
+    private void assertNewerDataBlocksRollback(Merchant merchant, String previous)
+            throws IOException {
+        var text = Map.of("en", "About", "fr", "À propos", "ko", "소개");
+        var page = Map.of("slug", "about", "title", text, "text", text);
+        merchant.save("content", Map.of("pages", List.of(page)));
+
         var output = server.run("! " + inline("./update " + previous) + " 2>&1");
 
         assertThat(output)
                 .containsSubsequence(
                         "Version " + previous + " has not started",
                         "The database has data of a newer version",
-                        "settings for invoices");
+                        "content pages");
         assertThat(inspect("shop", "{{.State.Status}}")).containsExactly("exited");
     }
 
