@@ -62,7 +62,8 @@ class TrialOnClusterIT {
             terminal.createNamespace("winemall", block("kubectl create namespace"));
             terminal.checkOut(PREVIOUS);
             terminal.run(install + block("wines.json"));
-            assertThat(servicesOf(previous)).containsExactlyInAnyOrderElementsOf(podsInUpgradeOrder());
+            assertThat(servicesOf(previous))
+                    .containsExactlyInAnyOrderElementsOf(podsInUpgradeOrder());
             var wines = terminal.run("jq length tools/local-mall/src/main/resources/wines.json");
             startCustomer(previous);
 
