@@ -327,7 +327,11 @@ public record PaymentRules(Order order, OrderBatch batch) {
         batch.payments.put(payment.postponed(retryAt, reason, batch.now));
     }
 
+    /// A customer who was at the provider at the deadline may retry, even if the timer is late.
     private void declined(Payment payment, String reason) {
+        if (order.grace().isAtProvider() && order.isOverdue(batch.now)) {
+            new GraceRules(order, batch).start();
+        }
         order.grace().setAtProvider(false);
         failed(payment, reason);
     }

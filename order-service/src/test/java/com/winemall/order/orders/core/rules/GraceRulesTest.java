@@ -76,6 +76,14 @@ class GraceRulesTest {
     }
 
     @Test
+    void a_customer_who_is_declined_before_the_timer_has_fired_can_retry() {
+        var it = inWindow().at(DUE.plusSeconds(2)).paying().answered(new Declined("no"));
+
+        assertThat(it.order.status()).isEqualTo(OrderStatus.NOTPAYED);
+        assertThat(held(it).order.paymentDueAt()).isEqualTo(END);
+    }
+
+    @Test
     void an_order_without_a_payment_in_progress_expires_at_its_deadline() {
         var sawTheForm = anOrder().accepted().then(it -> it.payment().checkOut(null, null, null));
         var declined = inWindow().paying().answered(new Declined("no"));
