@@ -65,12 +65,13 @@ final class ProviderVisits {
         return graceEnds.containsKey(order.id()) ? "during" : "before";
     }
 
-    /// Returns the latest time at which the customer may pay.
+    /// Returns the latest time at which the customer may pay. An order to be paid at pick-up or by
+    /// transfer gets no grace period.
     Instant deadlineOf(Order order) {
         var due = order.paymentDueAt();
+        boolean getsGrace = hasLeft(order.id()) && order.offlinePayment() == null;
         var end =
-                graceEnds.getOrDefault(
-                        order.id(), hasLeft(order.id()) ? due.plus(GracePeriod.LENGTH) : due);
+                graceEnds.getOrDefault(order.id(), getsGrace ? due.plus(GracePeriod.LENGTH) : due);
         return end.isAfter(due) ? end : due;
     }
 
