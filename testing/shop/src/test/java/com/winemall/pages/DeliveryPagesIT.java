@@ -118,7 +118,7 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(order())
                 .contains("\"country\":\"HK\"", "\"town\":\"Central\"")
                 .doesNotContain("04524");
-        assertThat(page.getByText("1 Queen's Road, Central, Hong Kong").first()).isVisible();
+        assertThat(shownAddress("1 Queen's Road, Central, Hong Kong")).isVisible();
     }
 
     @Test
@@ -135,7 +135,7 @@ class DeliveryPagesIT extends ShoppingTest {
 
         assertThat(field("Postal code (optional)")).isEmpty();
         assertThat(order()).contains("\"country\":\"IE\"", "\"town\":\"Dingle\"");
-        assertThat(page.getByText("1 Main Street, Dingle, Ireland").first()).isVisible();
+        assertThat(shownAddress("1 Main Street, Dingle, Ireland")).isVisible();
     }
 
     @Test
@@ -163,7 +163,7 @@ class DeliveryPagesIT extends ShoppingTest {
         field("Country").selectOption("KR");
         orderAndPay("462,000 won");
         leavePayment(customer);
-        assertThat(page.getByText("1 Home-ro, 63122")).isVisible();
+        assertThat(shownAddress("1 Home-ro, 63122")).isVisible();
     }
 
     @Test
@@ -209,7 +209,7 @@ class DeliveryPagesIT extends ShoppingTest {
         page.getByText("Change address").click();
         field("Street and town").fill("3 New-ro");
         button("Save address").click();
-        assertThat(page.getByText("3 New-ro, 30128")).isVisible();
+        assertThat(shownAddress("3 New-ro, 30128")).isVisible();
 
         merchant.post(order.path() + "/packing", Map.of());
         field("Street and town").fill("4 Late-ro");
@@ -464,7 +464,7 @@ class DeliveryPagesIT extends ShoppingTest {
         field("Street and town").fill("3 New-ro");
         button("Save address").click();
 
-        assertThat(page.getByText("3 New-ro, 30128")).isVisible();
+        assertThat(shownAddress("3 New-ro, 30128")).isVisible();
         assertThat(page.getByText("address changed")).isVisible();
     }
 

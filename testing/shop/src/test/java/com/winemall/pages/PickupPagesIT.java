@@ -65,9 +65,7 @@ class PickupPagesIT extends ShoppingTest {
         orderAndPay("250,000 won");
         leavePayment(customer);
 
-        // The folded choice of another address has this one, too, once the page has loaded it.
-        assertThat(page.getByRole(AriaRole.PARAGRAPH).getByText("110 Sejong-daero, 04524"))
-                .isVisible();
+        assertThat(shownAddress("110 Sejong-daero, 04524")).isVisible();
         assertThat(customer.login().get("/api/orders").body().get("content")).hasSize(1);
     }
 

@@ -110,6 +110,12 @@ abstract class ShoppingTest extends BrowserTest {
         return order;
     }
 
+    /// Finds a delivery address on an order's page. The text alone is ambiguous: the collapsed
+    /// address form lists it too, as soon as the previous addresses have loaded.
+    Locator shownAddress(String place) {
+        return page.getByText(place).and(page.locator(":not(option)"));
+    }
+
     /// Returns the order whose page the browser is about to show.
     Order shownOrder(Shopper customer) {
         page.waitForURL(Pattern.compile("/orders/"));
