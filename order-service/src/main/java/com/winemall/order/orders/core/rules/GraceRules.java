@@ -13,7 +13,7 @@ record GraceRules(Order order, OrderBatch batch) {
     /// @return false if the order must expire now
     boolean defersExpiry() {
         if (isPayable()) {
-            start();
+            startIfOverdue();
             // The timer resends the command until product-service replies.
             order.setDueAt(
                     Collections.min(List.of(batch.askAgainAt(), order.grace().payableUntil())));
@@ -22,9 +22,12 @@ record GraceRules(Order order, OrderBatch batch) {
         return order.grace().isAtProvider() && lookUp();
     }
 
-    /// Starts the grace period of an overdue order as an ordinary extension, so that the stock hold
-    /// and the saga follow it. Idempotent.
-    void start() {
+    /// Starts the grace period as an ordinary extension, so that the stock hold and the saga follow
+    /// it. Idempotent.
+    void startIfOverdue() {
+        if (!order.isOverdue(batch.now)) {
+            return;
+        }
         order.grace().start();
         if (isPayable()) {
             new ExtensionRules(order, batch).grantAtLeast(order.grace().payableUntil());

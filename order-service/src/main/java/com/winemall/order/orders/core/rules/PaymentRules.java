@@ -320,8 +320,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
             failed(payment, reason);
             return;
         }
-        if (payment.status() == PaymentStatus.AUTHORIZING && order.isOverdue(batch.now)) {
-            grace.start();
+        if (payment.status() == PaymentStatus.AUTHORIZING) {
+            grace.startIfOverdue();
         }
         var retryAt = batch.now.plus(PaymentSettings.retryDelay(payment.failures()));
         batch.payments.put(payment.postponed(retryAt, reason, batch.now));
@@ -329,8 +329,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     /// A customer who was at the provider at the deadline may retry, even if the timer is late.
     private void declined(Payment payment, String reason) {
-        if (order.grace().isAtProvider() && order.isOverdue(batch.now)) {
-            new GraceRules(order, batch).start();
+        if (order.grace().isAtProvider()) {
+            new GraceRules(order, batch).startIfOverdue();
         }
         order.grace().setAtProvider(false);
         failed(payment, reason);
