@@ -300,7 +300,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     record OrderRefunded(
             OrderId orderId,
             Amount amount,
-            @Nullable String settlement,
+            @Personal(placeholder = "…") @Nullable String settlement,
             @Personal @Nullable String message,
             List<Line> removed,
             List<Line> kept,

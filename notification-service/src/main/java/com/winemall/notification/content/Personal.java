@@ -10,4 +10,8 @@ import java.lang.annotation.Target;
 /// any other becomes empty.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
-@interface Personal {}
+@interface Personal {
+
+    /// What replaces the text instead, if its absence would change the meaning of the email.
+    String placeholder() default "";
+}

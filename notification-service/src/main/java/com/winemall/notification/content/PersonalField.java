@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// The place of a [Personal] text in an email's stored JSON.
 ///
 /// @param path the property names that lead to the text
-/// @param isOptional whether the content stays readable without the property
-public record PersonalField(List<String> path, boolean isOptional) {
+/// @param replacement what replaces the text when it is erased; null if the property is removed
+public record PersonalField(List<String> path, @Nullable String replacement) {
 
     public static List<PersonalField> of(MailKind kind) {
         return in(kind.contentType(), List.of()).toList();
@@ -23,9 +23,13 @@ public record PersonalField(List<String> path, boolean isOptional) {
 
     private static Stream<PersonalField> at(RecordComponent component, List<String> parent) {
         var path = Stream.concat(parent.stream(), Stream.of(component.getName())).toList();
-        boolean isOptional = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
-        return component.isAnnotationPresent(Personal.class)
-                ? Stream.of(new PersonalField(path, isOptional))
-                : in(component.getType(), path);
+        var personal = component.getAnnotation(Personal.class);
+        if (personal == null) {
+            return in(component.getType(), path);
+        }
+        boolean isRemoved =
+                personal.placeholder().isEmpty()
+                        && component.getAnnotatedType().isAnnotationPresent(Nullable.class);
+        return Stream.of(new PersonalField(path, isRemoved ? null : personal.placeholder()));
     }
 }

@@ -105,11 +105,20 @@ public class MailRetention implements RetentionPolicyProvider {
         for (var field : PersonalField.of(kind)) {
             var path = "'{" + String.join(",", field.path()) + "}'";
             facts =
-                    field.isOptional()
+                    field.replacement() == null
                             ? "(%s #- %s)".formatted(facts, path)
-                            : "jsonb_set(%s, %s, '\"\"', false)".formatted(facts, path);
+                            : replacedIfPresent(facts, path, field.replacement());
         }
         return facts;
+    }
+
+    private static String replacedIfPresent(String facts, String path, String replacement) {
+        return """
+        jsonb_set_lax(%1$s, %2$s,
+            case when facts::jsonb #>> %2$s is not null then '"%3$s"'::jsonb end,
+            false, 'return_target')
+        """
+                .formatted(facts, path, replacement);
     }
 
     /// Returns whether the mails about something that happened at this time are still stored.

@@ -20,7 +20,7 @@ class PersonalFieldTest {
                 .contains(MailKind.ORDER_CANCELED, MailKind.ORDER_REFUNDED)
                 .allSatisfy(kind ->
                         assertThat(PersonalField.of(kind))
-                                .contains(new PersonalField(List.of("message"), true)));
+                                .contains(new PersonalField(List.of("message"), null)));
     }
 
     private static boolean hasMessage(MailKind kind) {

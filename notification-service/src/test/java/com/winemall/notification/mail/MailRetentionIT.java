@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 @NeedsBackends
@@ -152,6 +153,35 @@ class MailRetentionIT {
         assertThat(database.count("facts::text like '%Dear Kim%'")).isZero();
         assertThat(database.count("facts ->> 'message' is not null")).isOne();
         assertThat(database.count("facts ->> 'reason' = ''")).isOne();
+    }
+
+    @Test
+    void a_manual_refund_loses_its_bank_details_but_is_still_shown_as_manual() {
+        var customer = new Customer(database.customer("ko"));
+        database.write(List.of(refund(customer, "Account 110-000-1"), refund(customer, null)));
+
+        retention.forgetAddresses(List.of(customer.id()));
+
+        assertThat(database.count("facts::text like '%110-000-1%'")).isZero();
+        assertThat(database.count("facts ->> 'settlement' = '…'")).isOne();
+        assertThat(database.count("facts ->> 'settlement' is null")).isOne();
+    }
+
+    private static Mail refund(Customer customer, @Nullable String settlement) {
+        var id = newCustomer().value();
+        var content =
+                new OrderMail.OrderRefunded(
+                        new OrderId(id),
+                        new Amount(1),
+                        settlement,
+                        null,
+                        List.of(),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        List.of());
+        return new Mail(new MailId(id), id.toString(), null, customer, content);
     }
 
     @Test
