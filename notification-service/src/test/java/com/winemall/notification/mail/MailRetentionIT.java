@@ -2,6 +2,7 @@ package com.winemall.notification.mail;
 
 import static com.winemall.notification.mail.SomeMails.about;
 import static com.winemall.notification.mail.SomeMails.newCustomer;
+import static com.winemall.notification.mail.SomeMails.refunded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
@@ -169,19 +170,8 @@ class MailRetentionIT {
 
     private static Mail refund(Customer customer, @Nullable String settlement) {
         var id = newCustomer().value();
-        var content =
-                new OrderMail.OrderRefunded(
-                        new OrderId(id),
-                        new Amount(1),
-                        settlement,
-                        null,
-                        List.of(),
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        List.of());
-        return new Mail(new MailId(id), id.toString(), null, customer, content);
+        return new Mail(
+                new MailId(id), id.toString(), null, customer, refunded(1, settlement, null));
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Mails to test with.
@@ -61,6 +62,22 @@ public final class SomeMails {
 
     public static MailContent canceled(CancelReason reason) {
         return new OrderMail.OrderCanceled(ORDER, reason, null, null, null);
+    }
+
+    /// A refund of an amount, without any bottles.
+    public static MailContent refunded(
+            long amount, @Nullable String settlement, @Nullable String message) {
+        return new OrderMail.OrderRefunded(
+                ORDER,
+                new Amount(amount),
+                settlement,
+                message,
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                List.of());
     }
 
     /// A mail about an order of its own.

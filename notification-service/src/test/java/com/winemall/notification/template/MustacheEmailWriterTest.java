@@ -609,18 +609,7 @@ class MustacheEmailWriterTest {
                                 null,
                                 7,
                                 null));
-        var refunded =
-                new OrderMail.OrderRefunded(
-                        ORDER,
-                        new Amount(170_000),
-                        null,
-                        null,
-                        List.of(),
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        List.of());
+        var refunded = SomeMails.refunded(170_000, null, null);
         var shipped =
                 new FulfilmentMail.OrderShipped(
                         ORDER,
@@ -641,18 +630,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_refund_that_staff_paid_says_how_and_nothing_of_a_card() {
-        var settled =
-                new OrderMail.OrderRefunded(
-                        ORDER,
-                        new Amount(170_000),
-                        "Bank transfer",
-                        "We are sorry about the cork",
-                        List.of(),
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        List.of());
+        var settled = SomeMails.refunded(170_000, "Bank transfer", "We are sorry about the cork");
 
         assertThat(write(settled, JANE).text())
                 .contains("Refund method: Bank transfer")
