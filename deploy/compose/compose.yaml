@@ -173,7 +173,7 @@ services:
   simulators:
     <<: *container
     profiles: [simulators]
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/simulators:${WINEMALL_TAG:-1.2.0}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/simulators:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     mem_limit: ${WINEMALL_SIMULATORS_MEMORY:-288m}
     command:
       - --data=/data
@@ -194,7 +194,7 @@ services:
 
   user-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/user-service:${WINEMALL_TAG:-1.2.0}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/user-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -211,7 +211,7 @@ services:
 
   product-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/product-service:${WINEMALL_TAG:-1.2.0}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/product-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -221,7 +221,7 @@ services:
 
   order-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/order-service:${WINEMALL_TAG:-1.2.0}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/order-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     # For WINEMALL_SHOP_TEXTS=/texts.
     volumes: [./texts:/texts:ro]
@@ -239,7 +239,7 @@ services:
 
   coupon-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/coupon-service:${WINEMALL_TAG:-1.2.0}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/coupon-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*redis, *defaults, *no-secrets]
@@ -249,7 +249,7 @@ services:
 
   order-orchestrator:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/order-orchestrator:${WINEMALL_TAG:-1.2.0}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/order-orchestrator:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -259,7 +259,7 @@ services:
 
   notification-service:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/notification-service:${WINEMALL_TAG:-1.2.0}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/notification-service:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     depends_on: *needs
     environment:
       <<: [*defaults, *no-secrets]
@@ -272,7 +272,7 @@ services:
 
   gateway:
     <<: *service
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/gateway:${WINEMALL_TAG:-1.2.0}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/gateway:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     ports: ["${WINEMALL_GATEWAY_AT:-127.0.0.1:8080}:8080"]
     # Enough for the 15,000 open pages that it accepts (docs/operations.md).
     mem_limit: ${WINEMALL_GATEWAY_MEMORY:-1g}

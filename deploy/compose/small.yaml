@@ -32,7 +32,7 @@ services:
     extends: {file: compose.yaml, service: https}
 
   shop:
-    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/all-in-one:${WINEMALL_TAG:-1.2.0}
+    image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/all-in-one:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     restart: unless-stopped
     logging: *logging
     read_only: true
