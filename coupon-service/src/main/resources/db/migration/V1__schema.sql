@@ -56,28 +56,73 @@ create unique index coupon_one_per_person_and_campaign on coupon (campaign_id, c
     where state = 'ASSIGNED';
 create index coupon_customer on coupon (customer_id, assigned_at, code) where state = 'ASSIGNED';
 
+-- The regular audit asks which rows have changed lately. A BRIN index answers that, and costs a write
+-- next to nothing.
+create index coupon_assigned_at on coupon using brin (assigned_at)
+    with (pages_per_range = 32, autosummarize = on);
+create index coupon_given_back_at on coupon (given_back_at) where given_back_at is not null;
+
+-- A campaign with one code that any customer can enter (ADR 112). It has no usage counter: its uses
+-- are its REDEEMED rows in redemption.
+create table discount_code (
+    id                uuid        primary key,
+    code              text        collate "C" not null, -- in upper case
+    discount_type     text        not null,
+    discount_value    bigint      not null, -- an amount, or a percentage
+    discount_max      bigint,
+    minimum_subtotal  bigint      not null,
+    uses_max          integer, -- null if unlimited
+    uses_per_customer integer     not null,
+    valid_from        timestamptz,
+    valid_until       timestamptz,
+    created_at        timestamptz not null,
+    closed_at         timestamptz,
+    constraint discount_code_type_is_known check (discount_type in ('AMOUNT', 'PERCENT')),
+    constraint discount_code_discount_is_positive check (discount_value >= 1 and discount_max >= 1),
+    constraint discount_code_percentage_within_hundred
+        check (discount_type <> 'PERCENT' or discount_value <= 100),
+    constraint discount_code_minimum_not_negative check (minimum_subtotal >= 0),
+    constraint discount_code_limits_are_positive check (uses_max >= 1 and uses_per_customer >= 1)
+);
+
+-- The text of a closed code can be reused, for example to correct its discount.
+create unique index discount_code_open_once on discount_code (code) where closed_at is null;
+create index discount_code_text on discount_code (code);
+
 -- What one order has done with a coupon, and so the answer that its saga got. Rows are never deleted,
 -- because an ended one refuses a late redemption. There is no reference to coupon, because an order
 -- may come with a code that does not exist.
 create table redemption (
-    order_id    uuid        not null,
-    coupon_code text        collate "C", -- null if the text of the order cannot be a code
-    state       text        not null,
-    discount    bigint,
-    problem     text,
-    redeemed_at timestamptz,
-    updated_at  timestamptz not null,
+    order_id         uuid        not null,
+    -- Null if the text of the order cannot be a code. A use of a discount code has none either,
+    -- because coupon_code is unique among live orders.
+    coupon_code      text        collate "C",
+    discount_code_id uuid        references discount_code (id),
+    redeemed_by      uuid,       -- only for a discount code
+    state            text        not null,
+    discount         bigint,
+    problem          text,
+    redeemed_at      timestamptz,
+    updated_at       timestamptz not null,
     constraint redemption_once_per_order primary key (order_id),
     constraint redemption_state_is_known check (state in ('REDEEMED', 'RETURNED', 'REFUSED')),
     constraint redemption_redeemed_has_a_discount
         check (state <> 'REDEEMED'
-               or (coupon_code is not null and discount is not null and redeemed_at is not null)),
+               or (num_nonnulls(coupon_code, discount_code_id) = 1
+                   and discount is not null and redeemed_at is not null)),
     constraint redemption_refused_has_a_problem check ((state = 'REFUSED') = (problem is not null)),
-    constraint redemption_discount_not_negative check (discount >= 0)
+    constraint redemption_discount_not_negative check (discount >= 0),
+    constraint redemption_of_discount_code_has_a_customer
+        check ((discount_code_id is null) = (redeemed_by is null))
 );
 
 create unique index redemption_one_live_order_per_coupon on redemption (coupon_code)
     where state = 'REDEEMED';
+create index redemption_discount_code on redemption (discount_code_id, redeemed_by)
+    where state = 'REDEEMED' and discount_code_id is not null;
+-- For the regular audit.
+create index redemption_updated_at on redemption using brin (updated_at)
+    with (pages_per_range = 32, autosummarize = on);
 
 -- Counts the codes that somebody has tried without owning them.
 create table code_guess (
@@ -90,10 +135,9 @@ create table code_guess (
 
 create index code_guess_since on code_guess (since);
 
--- The regular audit asks which rows have changed lately. A BRIN index answers that, and costs a write
--- next to nothing.
-create index redemption_updated_at on redemption using brin (updated_at)
-    with (pages_per_range = 32, autosummarize = on);
-create index coupon_assigned_at on coupon using brin (assigned_at)
-    with (pages_per_range = 32, autosummarize = on);
-create index coupon_given_back_at on coupon (given_back_at) where given_back_at is not null;
+-- Version guards
+
+insert into version_guard (migration, description, query)
+values ('V2__add_discount_codes.sql',
+        'orders with a discount code',
+        $$select from redemption where state = 'REDEEMED' and discount_code_id is not null$$);

@@ -68,6 +68,9 @@ create table mail (
     last_error   text,
     language     text,
     subject      text,
+    -- The text of a mail about an order as it was last sent, without its secrets. Rendering it again
+    -- would show the present deadline and the present settings.
+    sent_text    text,
     message_id   text,
     sent_count   integer     not null default 0,
     awaited      boolean     not null default false, -- order-service waits to hear that it has left
@@ -100,12 +103,38 @@ create index mail_due on mail (priority, due_at) where status in ('PENDING', 'SE
 create index mail_sending on mail (due_at) where status = 'SENDING';
 create index mail_at_rest on mail (status, id)
     where status in ('WAITING_FOR_ADDRESS', 'FAILED', 'IN_DOUBT', 'RECIPIENT_LEFT');
+-- The email list, for the rare statuses that mail_at_rest lacks.
+create index mail_dropped on mail (status, id) where status in ('SUPPRESSED', 'WITHDRAWN');
 create index mail_customer on mail (customer_id, created_at);
 create index mail_address on mail (lower(address)) where address is not null;
+create index mail_awaited on mail (id) where awaited;
 -- The audit reads these two indexes instead of the table.
 create index mail_sent_again on mail (id) where sent_count > 1;
 create index mail_without_reason on mail (id)
     where status in ('FAILED', 'IN_DOUBT', 'SUPPRESSED') and last_error is null;
+
+-- Finds the notices to delete. It leaves out the frequent order emails, which are kept longer.
+create index mail_notice_age on mail (created_at)
+    where kind not in ('ORDER_ACCEPTED', 'RESERVATION_SERVED', 'PAYMENT_REMINDER', 'ORDER_PAID',
+                       'PAYMENT_INSTRUCTIONS', 'DIRECT_PAYMENT_REMINDER', 'INVOICE_ISSUED',
+                       'ORDER_SHIPPED', 'ORDER_READY', 'PICKUP_REMINDER', 'ORDER_COLLECTED',
+                       'OUT_OF_STOCK', 'ORDER_TIMED_OUT', 'ORDER_CANCELED', 'ORDER_REFUNDED');
+
+-- sent_text names its customer. An empty one also keeps a mail that is being sent from storing its
+-- text afterwards.
+create function erase_sent_texts() returns trigger language plpgsql as $$
+begin
+    update mail
+    set sent_text = ''
+    where customer_id = new.id;
+    return null;
+end
+$$;
+
+create trigger customer_left
+    after update of has_left on customer
+    for each row when (new.has_left and not old.has_left)
+    execute function erase_sent_texts();
 
 -- The requests of staff to send a mail again, with what had become of the mail before.
 create table mail_resend (
@@ -121,19 +150,25 @@ create table mail_resend (
     constraint mail_resend_of_mail foreign key (mail_id) references mail (id)
 );
 
-create index mail_awaited on mail (id) where awaited;
-
 create index mail_resend_mail on mail_resend (mail_id);
 
 -- The causes that need no reminder any more. They are kept for a while, because the message that
 -- settles a cause and the one that asks for its reminder arrive over two topics, in any order.
+-- settled_at has no index: the table holds about a day of orders, and is rarely scanned.
 create table settled_cause (
     cause      text        not null,
     settled_at timestamptz not null,
     constraint settled_cause_pk primary key (cause)
 );
 
-create index settled_cause_age on settled_cause (settled_at);
+-- Notices for all administrators. A row waits here until user-service has said who they are, and is
+-- then replaced by their mails.
+create table administrator_notice (
+    cause                text constraint security_notice_cause_not_null not null constraint security_notice_pkey primary key,
+    kind                 text not null default 'SECURITY_NOTICE',
+    facts                json constraint security_notice_facts_not_null not null,
+    former_administrator uuid -- gets the notice as well
+);
 
 -- Module sending
 
@@ -317,6 +352,8 @@ create table dead_letter_digest (
 
 insert into dead_letter_digest (due_at) values (clock_timestamp());
 
+-- Module webhook
+
 -- An address of another program that is told what happens in the shop (ADR 90).
 create table webhook_endpoint (
     id              uuid        primary key,
@@ -329,6 +366,8 @@ create table webhook_endpoint (
     previous_secret text,
     previous_until  timestamptz, -- until then, the previous secret signs as well
     failures        integer     not null default 0, -- calls in a row that have failed
+    failing_since   timestamptz, -- the first of those calls
+    reported_at     timestamptz not null default 'epoch', -- the last mail about failures
     last_result     text,
     paused_until    timestamptz not null default 'epoch',
     leased_until    timestamptz not null default 'epoch'
@@ -356,6 +395,9 @@ create table webhook_delivery (
 create index webhook_delivery_listed on webhook_delivery (endpoint_id, seq);
 create index webhook_delivery_pending on webhook_delivery (endpoint_id, attempts, due_at, seq)
     where status = 'PENDING';
+-- Lists and resends failed deliveries without reading the successful ones.
+create index webhook_delivery_failed on webhook_delivery (endpoint_id, seq)
+    where status = 'FAILED';
 
 -- The wines and the sales as they were last seen.
 create table webhook_snapshot (
@@ -364,3 +406,15 @@ create table webhook_snapshot (
     due_at timestamptz not null default 'epoch'
 );
 insert into webhook_snapshot (topic) values ('STOCK'), ('SALES');
+
+-- Version guards
+
+insert into version_guard (migration, description, query)
+values ('V4__report_failing_webhooks.sql',
+        'webhooks with the topic CUSTOMERS',
+        $$select from webhook_endpoint where 'CUSTOMERS' = any(topics)$$);
+
+insert into version_guard (migration, description, query)
+values ('V5__guard_invoice_webhooks.sql',
+        'webhooks with the topic INVOICES',
+        $$select from webhook_endpoint where 'INVOICES' = any(topics)$$);

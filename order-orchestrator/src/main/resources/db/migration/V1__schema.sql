@@ -3,7 +3,8 @@
 -- Sagas ------------------------------------------------------------------------------------------
 
 -- One row for each order. What operators search for and what the timer needs are columns, and the
--- rest is in data.
+-- rest is in data. A batch updates neighbouring sagas together, so heap-only (HOT) updates need half
+-- of each page.
 create table saga (
     order_id           uuid        not null,
     customer_id        uuid        not null,
@@ -22,7 +23,7 @@ create table saga (
     ended_at           timestamptz,
 
     constraint saga_pkey primary key (order_id)
-);
+) with (fillfactor = 50);
 
 -- A saga that is under way has a due_at or is paused, so these two indexes count the open sagas
 -- without reading the others.
@@ -39,20 +40,25 @@ create index saga_updated_at on saga using brin (updated_at)
 -- One row for each thing that happened, for the customer's timeline and the operator's page. It is
 -- written together with its saga, and has no foreign key, which would cost a lookup for each row.
 create table saga_log (
-    id           bigint      generated always as identity,
-    order_id     uuid        not null,
-    at           timestamptz not null,
-    kind         text        not null,
-    state        text        not null,
-    step         text,
-    direction    text,
-    command_id   text,
-    attempt      integer,
-    reason       text,
-    note         text,
-    actor        text,
-    message_type text,
-    message      jsonb,      -- without addresses, because it is kept after its customer has left
+    id              bigint      generated always as identity,
+    order_id        uuid        not null,
+    at              timestamptz not null,
+    kind            text        not null,
+    state           text        not null,
+    step            text,
+    direction       text,
+    command_id      text,
+    attempt         integer,
+    reason          text,
+    note            text,
+    actor           text,
+    message_type    text,
+    message         jsonb,      -- without addresses, because it is kept after its customer has left
+
+    -- The first attempt of a command is logged in the row of the entry that caused it (ADR 115).
+    sent_step       text,
+    sent_direction  text,
+    sent_command_id text,
 
     constraint saga_log_pkey primary key (order_id, id)
 );

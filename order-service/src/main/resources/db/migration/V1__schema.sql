@@ -7,7 +7,8 @@ create sequence customer_order_number as integer;
 select setval('customer_order_number', 1);
 
 -- What customers ordered and what became of it. Lines live and die with their order and are never
--- asked for alone, so they are kept in it.
+-- asked for alone, so they are kept in it. A batch updates all rows of a page together, so each needs
+-- room for a second version (ADR 118).
 create table customer_order (
     -- How it was placed.
     id                   uuid        primary key,
@@ -16,6 +17,8 @@ create table customer_order (
     origin               text        not null default 'CHECKOUT', -- see OrderOrigin
     sale_id              uuid,       -- the offer from whose allotments it draws
     replaces             uuid,       -- the order whose bottles it sends again
+    reinstates           uuid,       -- the lapsed order whose late money it got (ADR 98)
+    reinstated_as        uuid,
     placed_at            timestamptz not null,
     placed_by            uuid,       -- the member of staff who placed it for its customer
     placed_by_name       text,
@@ -30,6 +33,8 @@ create table customer_order (
     confirmed_age        integer, -- the customer has confirmed being at least this old
     delivery_rate        jsonb       not null, -- of its zone only; see DeliveryRate
     vat_percent          numeric,
+    vat_zone             text,       -- the zone whose rate vat_percent is; null for the shop's own rate
+    is_export            boolean     not null default false, -- see ADR 104
     withdrawal_days      integer     not null,
 
     -- Its bill.
@@ -49,9 +54,13 @@ create table customer_order (
     reason               text,
     position             integer,    -- in the queue for stock
     payment_due_at       timestamptz,
+    is_at_provider       boolean     not null default false, -- see GracePeriod
+    grace_ends_at        timestamptz,
     told_at              timestamptz, -- when the winner of a ballot was mailed
     direct_payment       jsonb,      -- if it is paid at pick-up or by transfer; see DirectPayment
     money_balance        bigint      not null default 0, -- of that payment: a surplus, or missing if negative
+    is_reopened          boolean     not null default false, -- its payment was withdrawn, and its stock stays committed
+    is_corrected         boolean     not null default false, -- it counts as paid, and the books have taken its sale back
     deadline_counts_from timestamptz, -- closed days from then on have yet to move its deadline
     cancel_reason        text,       -- of a cancellation that waits for the saga, or has words of staff
     cancel_note          text,       -- for staff
@@ -67,12 +76,14 @@ create table customer_order (
 
     -- Its way to the customer.
     fulfilment           jsonb,      -- what the customer has chosen; null if the shop decides
+    erased_country       text,       -- of its address, once that is erased
     address_changed_at   timestamptz, -- after the payment
     contents_changed_at  timestamptz, -- until staff have compared the box with the order
     box_id               uuid,       -- the first of the orders that travel together
     packed_at            timestamptz,
     carrier              text,
     parcels              jsonb,
+    shipped_at           timestamptz, -- when its first parcel was recorded
     withdrawn_numbers    jsonb,      -- of withdrawn shipments, so that an old file does not ship them again
     pickup               jsonb,      -- its stay in a store
     received_at          timestamptz, -- when it was delivered or collected
@@ -94,7 +105,7 @@ create table customer_order (
         check (status not in ('DELIVERED', 'COLLECTED') or received_at is not null),
     constraint order_in_store_has_a_pickup
         check (status not in ('READY', 'COLLECTED') or pickup is not null)
-);
+) with (fillfactor = 50);
 
 create index customer_order_customer on customer_order (customer_id, id desc);
 create index customer_order_due_at on customer_order (due_at) where due_at is not null;
@@ -104,13 +115,6 @@ create index customer_order_box on customer_order (box_id) where box_id is not n
 create index customer_order_direct on customer_order (status) where direct_payment is not null;
 create index customer_order_unbalanced on customer_order (number) where money_balance <> 0;
 create index customer_order_in_doubt on customer_order (id) where in_doubt;
-
--- The paid orders that lack bottles of a wine, as product-service last reported them.
-create table shortage (
-    product_id uuid   primary key,
-    version    bigint not null,
-    orders     uuid[] not null
-);
 
 -- The regular audit asks which rows have changed lately. A BRIN index answers that, and costs a write
 -- next to nothing.
@@ -129,8 +133,7 @@ create index customer_order_tracking_numbers on customer_order using gin (plain_
 -- Staff read all orders in the order in which they were stored, and go on where they stopped. Ids do
 -- not have that order: an order from the queue of a release has the id of the customer's place in it.
 create index customer_order_stored on customer_order (number, id);
-create index customer_order_to_hand_over on customer_order (status, number, id)
-    where status in ('PREPARING', 'READY', 'SHIPPING');
+create index customer_order_status on customer_order (status, number, id);
 
 -- A transaction that stores orders holds a lock named after the last number before its own. Readers
 -- see in pg_locks which numbers may still appear, and do not read past them. The trigger runs before
@@ -180,18 +183,37 @@ create table payment (
     constraint payment_amount_is_not_negative check (amount >= 0),
     constraint payment_to_authorize_has_a_token check (status <> 'AUTHORIZING' or token is not null),
     constraint payment_captured_has_its_time check (status <> 'CAPTURED' or captured_at is not null),
-    -- A direct payment is due only to close an earlier attempt at the provider.
+    -- A direct payment is due only to close an earlier attempt at the provider. An authorised payment
+    -- keeps its lease (ADR 118).
     constraint payment_under_way_is_due
-        check (way <> 'PROVIDER'
+        check (way <> 'PROVIDER' or status = 'AUTHORIZED'
                or (status in ('AUTHORIZING', 'CAPTURING', 'RETURNING')) = (due_at is not null)),
     constraint payment_refunds_what_it_has check (refunded between 0 and amount)
-);
+) with (fillfactor = 50);
 
 create index payment_due_at on payment (due_at) where due_at is not null;
 
 -- Rows are written in the order of time, and BRIN indexes keep their updates heap-only.
 create index payment_updated_at on payment using brin (updated_at) with (autosummarize = on);
 create index payment_captured_at on payment using brin (captured_at) with (autosummarize = on);
+
+-- Version 1.1.0 leases an authorised payment, but has no step for it. Taking that lease therefore
+-- starts the order's timer, which both versions handle (ADR 118). Other transactions lock the order
+-- first, so waiting for it could deadlock; a locked order is left to the next lease.
+create function start_order_timer() returns trigger language plpgsql as $$
+begin
+    update customer_order set due_at = old.due_at
+    where id = (select id from customer_order where id = new.order_id for no key update skip locked);
+    if found then
+        new.due_at := null;
+    end if;
+    return new;
+end $$;
+
+create trigger payment_lease_expired before update on payment for each row
+    when (old.status = 'AUTHORIZED' and new.status = 'AUTHORIZED' and new.way = 'PROVIDER'
+          and new.due_at > old.due_at)
+    execute function start_order_timer();
 
 -- How often a customer got more time to pay an order, and the last request for it.
 create table payment_extension (
@@ -272,14 +294,23 @@ begin
     return new;
 end $$;
 
-create trigger customer_order_changed before insert or update on customer_order
+-- A change number is indexed, and so prevents a HOT update. The intermediate steps of a payment get
+-- none: the payment is due, and its result, retry or timeout is numbered (ADR 118).
+create trigger customer_order_added before insert on customer_order
     for each row execute function number_change();
+create trigger customer_order_changed before update on customer_order for each row
+    when (not (old.status = 'PAYING' and new.status = 'PAYING'
+               and old.due_at is null and new.due_at is null))
+    execute function number_change();
 
 -- Leases, and questions to the provider that bring no news, do not count as changes.
 create trigger payment_added before insert on payment for each row execute function number_change();
 create trigger payment_changed before update on payment for each row
-    when ((old.status, old.amount, old.captured_at, old.reference, old.updated_at)
-          is distinct from (new.status, new.amount, new.captured_at, new.reference, new.updated_at))
+    when ((old.amount, old.captured_at) is distinct from (new.amount, new.captured_at)
+          or (old.status, old.reference, old.updated_at)
+                 is distinct from (new.status, new.reference, new.updated_at)
+             and (new.status in ('AUTHORIZING', 'AUTHORIZED', 'CAPTURING')
+                  and old.due_at = new.due_at) is not true)
     execute function number_change();
 create trigger refund_added before insert on refund for each row execute function number_change();
 create trigger refund_changed before update on refund for each row
@@ -291,6 +322,13 @@ create index customer_order_change on customer_order (change_number);
 create index payment_change on payment (change_number);
 create index refund_change on refund (change_number);
 
+-- The paid orders that lack bottles of a wine, as product-service last reported them.
+create table shortage (
+    product_id uuid   primary key,
+    version    bigint not null,
+    orders     uuid[] not null
+);
+
 -- Which member of staff, or which API key, has changed an order.
 create table staff_action (
     order_id   uuid        not null references customer_order (id) on delete cascade,
@@ -301,6 +339,14 @@ create table staff_action (
     subject    text        not null, -- see StaffAction
     status     text        not null, -- of the order afterwards
     primary key (order_id, number)
+);
+
+-- What staff and API keys did outside an order; see StaffInvolvementRepository. There is no foreign
+-- key: it would lock the order after the bank transfers, which reverses the lock order.
+create table staff_involvement (
+    subject_id uuid        not null, -- an order, or a customer
+    at         timestamptz not null,
+    constraint staff_involvement_pk primary key (subject_id, at)
 );
 
 -- The disputes of payments, as the payment provider reports them.
@@ -316,19 +362,73 @@ create table dispute (
     primary key (order_id, id)
 );
 
+-- The bookings of an order are replayed in the sequence of these numbers, which are drawn while the
+-- order is locked. Times would not do, because the clocks of two instances can differ.
+create sequence booking_number;
+
 -- Money that went back to customers. Rows are only added, so the accounts of a month that is over
 -- stay as they were: a refund that fails later gets a second, negative row.
 create table returned_money (
-    at       timestamptz not null,
-    order_id uuid        not null,
-    kind     text        not null,
-    amount   bigint      not null,
+    number        bigint      default nextval('booking_number'),
+    at            timestamptz not null,
+    order_id      uuid        not null,
+    kind          text        not null,
+    amount        bigint      not null,
+    change_number bigint,     -- see number_change
+    -- A CORRECTION takes the sale of an order back that cannot be reopened. A PAYMENT, whose amount is
+    -- negative, books it again.
     constraint returned_money_kind_is_known
-        check (kind in ('REFUND', 'REFUND_BY_STAFF', 'CHARGEBACK'))
+        check (kind in ('REFUND', 'REFUND_BY_STAFF', 'CHARGEBACK', 'CORRECTION', 'PAYMENT'))
 );
 
 create index returned_money_at on returned_money (at);
 create index returned_money_order on returned_money (order_id);
+create index returned_money_change on returned_money (change_number);
+
+-- A chargeback may change nothing but this table, and the readers of changes have to learn of it.
+create trigger returned_money_added before insert on returned_money
+    for each row execute function number_change();
+
+-- The payments that staff had recorded by mistake. Each row is a payment and its correction in the
+-- books, because the order's row in `payment` is used for its next attempt. Rows are only added.
+create table withdrawn_payment (
+    order_id     uuid        not null references customer_order (id),
+    paid_at      timestamptz not null,
+    withdrawn_at timestamptz not null,
+    amount       bigint      not null,
+    way          text        not null,
+    bill         jsonb       not null,
+    country      text,
+    vat_percent  numeric,
+    vat_zone     text,
+    is_export    boolean     not null default false
+);
+
+create index withdrawn_payment_order on withdrawn_payment (order_id);
+
+-- The country and the rate that a paid order had until its address changed. Rows are only added.
+create table destination_change (
+    number      bigint      primary key default nextval('booking_number'),
+    order_id    uuid        not null references customer_order (id),
+    paid_at     timestamptz not null, -- of its payment, which may have been withdrawn since
+    at          timestamptz not null,
+    country     text,
+    vat_percent numeric,
+    vat_zone    text,
+    is_export   boolean     not null,
+    is_rebooked boolean     not null -- the sale has moved to another rate or another country's VAT
+);
+
+create index destination_change_order on destination_change (order_id);
+create index destination_change_at on destination_change (at);
+
+-- What the provider has charged for an order that was paid at pick-up or by transfer.
+create table second_payment (
+    order_id uuid        primary key references customer_order (id),
+    amount   bigint      not null,
+    is_left  boolean     not null, -- the provider cannot refund it
+    found_at timestamptz not null
+);
 
 -- Wine that a customer gives back after getting it.
 create table withdrawal (
@@ -367,6 +467,13 @@ create table former_customer (
 
 create index former_customer_with_contact on former_customer (customer_id) where email is not null;
 
+-- The last time that staff have blocked a customer's account, copied from user-service's events.
+create table account_block (
+    customer_id uuid primary key,
+    version     bigint not null, -- of the member
+    ended_at    timestamptz      -- null while the account is blocked, and -infinity if it never was
+);
+
 -- Customers who may have more bottles in unpaid orders than the shop allows others.
 create table unpaid_limit (
     customer_id uuid        primary key,
@@ -383,6 +490,83 @@ create table pack_size (
     version    bigint  not null,
     constraint pack_size_has_bottles check (bottles > 0)
 );
+
+-- Order search (ADR 119)
+
+-- Read models that OrderProjectionJob fills from the change feed.
+create table projection_cursor (
+    is_only_row   boolean primary key default true,
+    change_number bigint  not null, -- the last change that the read models include
+    constraint projection_cursor_has_one_row check (is_only_row)
+);
+
+insert into projection_cursor (change_number) values (0);
+
+-- Every title under which a wine was ordered, in lower case.
+create table ordered_title (
+    product_id uuid not null,
+    title      text not null,
+    constraint ordered_title_pkey primary key (product_id, title)
+);
+
+-- The sort keys of the customer list.
+create table customer_spending (
+    customer_id   uuid        not null,
+    test          boolean     not null, -- see payment.test
+    spent         bigint      not null,
+    last_order_at timestamptz not null,
+    constraint customer_spending_pkey primary key (customer_id, test)
+);
+
+create index customer_spending_spent on customer_spending (test, spent desc, customer_id);
+create index customer_spending_last_order on customer_spending (test, last_order_at desc, customer_id);
+
+-- The keys by which OrderSearchSql finds an order: its number, its coupon code, the IDs of its
+-- wines, and the ends of its tracking numbers. PL/pgSQL keeps its plans between statements.
+create function order_search_keys(id uuid, coupon_code text, lines jsonb, parcels jsonb)
+    returns text[] language plpgsql immutable as $$
+declare
+    keys text[] := array[right(id::text, 8), lower(coupon_code)];
+begin
+    for i in 0 .. jsonb_array_length(lines) - 1 loop
+        keys := keys || (lines -> i ->> 'productId');
+    end loop;
+    for i in 0 .. coalesce(jsonb_array_length(parcels), 0) - 1 loop
+        keys := keys || right(translate(lower(parcels -> i ->> 'trackingNumber'), ' -./', ''), 9);
+    end loop;
+    return array_remove(keys, null);
+end
+$$;
+
+-- A substring is a prefix of a suffix, so a GIN index on suffixes(text) finds the candidates for
+-- containing(part). Unlike pg_trgm, this also works for parts of one or two characters, such as
+-- Korean names. The suffixes are truncated, so a query must recheck the candidates.
+create function suffixes(whole text) returns tsvector language sql immutable strict
+    return array_to_tsvector(array(
+        select substr(whole, start, 16) from generate_series(1, length(whole)) as start));
+
+-- The cast of the vector to text quotes the part.
+create function containing(part text) returns tsquery language sql immutable strict
+    return (array_to_tsvector(array[left(part, 16)])::text || ':*')::tsquery;
+
+-- No status change of an order is HOT, so each index costs an entry per status. The search indexes
+-- therefore leave out the early statuses, whose few orders are found by status.
+create index customer_order_placed_at on customer_order (placed_at) include (number)
+    where status not in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING');
+
+create index customer_order_refunded on customer_order (number, id) where refunded;
+
+-- Every search reads the whole pending list, so it is kept short.
+create index customer_order_search on customer_order
+    using gin (order_search_keys(id, coupon_code, lines, parcels))
+    with (gin_pending_list_limit = 128)
+    where status not in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING');
+
+create index customer_order_recipient on customer_order
+    using gin (suffixes(replace(lower(fulfilment #>> '{address,recipient}'), ' ', '')),
+               suffixes(translate(fulfilment #>> '{address,phone}', '+() .-/', '')))
+    with (gin_pending_list_limit = 128)
+    where status not in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING', 'PREPARING');
 
 -- Module sales
 
@@ -442,6 +626,7 @@ create table sale (
     grows_to               integer,    -- a larger quantity that was requested
     given_back             integer     not null default 0, -- see Shrinkage
     written_off            integer     not null default 0,
+    written_off_at         timestamptz, -- of the last write-off, which a stock count may precede (ADR 88)
     write_off_reason       text,
     counter_taken          integer     not null default 0,
     counter_lacking        integer     not null default 0,
@@ -479,6 +664,25 @@ create index sale_offer on sale (offer_id);
 create index sale_due on sale (least(due_at, cancellation_due_at))
     where least(due_at, cancellation_due_at) is not null;
 
+-- The merchant's text and picture for a sale. They are not in its row, which each entry reads.
+create table sale_story (
+    offer_id uuid not null,
+    words    jsonb, -- by language
+    picture  text,  -- the name of a shop_picture
+    constraint sale_story_pkey primary key (offer_id),
+    constraint sale_story_offer foreign key (offer_id) references sale (id) on delete cascade
+);
+
+-- The calls with which staff have decided about the entrants of a release or a ballot. These members
+-- can no longer enter it.
+create table sale_decision (
+    id        uuid primary key,
+    offer_id  uuid not null,
+    member_id uuid not null
+);
+
+create index sale_decision_member on sale_decision (offer_id, member_id);
+
 -- All that the SQL of sales may know about orders. The order of a wish that staff have granted draws
 -- from the stock, so it has no sale_id. An order that has ended keeps its units until its saga has
 -- ended, too, which clears due_at. written_off has the units that did not come back then, for
@@ -502,7 +706,8 @@ select id, item.sale_id, customer_order.sale_id as offer_id, customer_id, status
        case when status = 'CANCELLED' and due_at is null
             then coalesce((line ->> 'writtenOff')::integer, 0)
             else 0 end as written_off,
-       (units_kept ->> (line_number::integer - 1))::integer as units_kept
+       (units_kept ->> (line_number::integer - 1))::integer as units_kept,
+       is_reopened
 from customer_order
 cross join jsonb_array_elements(lines) with ordinality as ordered (line, line_number)
 left join (select id as sale_id, offer_id from sale) as item
@@ -551,6 +756,7 @@ create index allocation_log_customer on allocation_log (allocation_id, customer_
 create table ballot (
     offer_id       uuid        primary key references sale (id) deferrable initially deferred,
     progress       jsonb       not null,
+    outcomes       jsonb,      -- see OutcomeFile; null until the list closes
     step           text        not null,
     due_at         timestamptz, -- null for the closing time of the list
     list_closed_at timestamptz
@@ -565,6 +771,9 @@ create table ballot_entry (
     accepts_fewer boolean     not null,
     mailbox       text,       -- a hash that includes the offer
     excluded_by   text,       -- the member of staff
+    -- These two count only while excluded_by is set.
+    excluded_at   timestamptz,
+    exclusion_reason text,
     withdrawn     boolean     not null default false, -- the row stays, so that its exclusion does
     entered_at    timestamptz not null,
     constraint ballot_entry_once_per_customer primary key (offer_id, customer_id)
@@ -572,6 +781,7 @@ create table ballot_entry (
 
 create index ballot_entry_person on ballot_entry (offer_id, person);
 create index ballot_entry_with_mailbox on ballot_entry (offer_id) where mailbox is not null;
+create index ballot_entry_with_reason on ballot_entry (offer_id) where exclusion_reason is not null;
 
 -- The chance of one entry for one wine; see BallotLot. Each row is updated when it gets its place.
 create table ballot_lot (
@@ -585,6 +795,7 @@ create table ballot_lot (
     won           integer not null,
     granted       integer not null,
     passed        boolean not null,
+    outcome       jsonb,  -- see LotOutcome; null until the outcome file names the lot
     order_id      uuid    references customer_order (id) deferrable initially deferred,
     constraint ballot_lot_pkey primary key (sale_id, score),
     constraint ballot_lot_once_per_customer unique (customer_id, sale_id),
@@ -593,18 +804,65 @@ create table ballot_lot (
 ) with (fillfactor = 85);
 
 create index ballot_lot_granted on ballot_lot (offer_id, sale_id) where granted > 0;
+create index ballot_lot_with_outcome on ballot_lot (offer_id)
+    where won > 0 or granted > 0 or passed or outcome is not null;
 
--- The list and the result of a ballot, exactly as they are published. Rows are never changed.
+-- The list, the result and the outcomes of a ballot, exactly as they are published (ADR 96). Rows are
+-- never changed.
 create table ballot_file (
     offer_id uuid    not null references ballot,
     file     text    not null,
     part     integer not null,
-    lines    text    not null,
+    lines    text    storage external not null, -- hashes hardly compress
     constraint ballot_file_pkey primary key (offer_id, file, part)
 );
 
--- Hashes hardly compress.
-alter table ballot_file alter column lines set storage external;
+-- What the outcome file tells about an order, with a row for each of its wines; see WonOrder.
+--
+-- touched_at is when staff or an API key first touched an expired order, its money or its
+-- customer's account (ADR 123). An account counts from the closing of the list, because no place
+-- is known before. Money that is recorded after the expiry does not count.
+create view won_order as
+select id, coalesce((line ->> 'itemId')::uuid, sale_id) as sale_id, status, reason, placed_at, updated_at,
+       (line ->> 'quantity')::integer as quantity,
+       case when status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') then 0
+            else (line ->> 'quantity')::integer end as held,
+       status in ('PREPARING', 'READY', 'SHIPPING', 'DELIVERED', 'COLLECTED') as is_paid,
+       coalesce((line ->> 'writtenOff')::integer, 0) as written_off,
+       coalesce((basis -> 'lines' -> (line_number::integer - 1) ->> 'shopsFault')::integer, 0) as shops_fault,
+       coalesce((basis -> 'lines' -> (line_number::integer - 1) ->> 'givenUp')::integer, 0) as given_up,
+       is_reopened,
+       case when reason = 'PAYMENT_TIMEOUT' then least(
+           (select min(at) from staff_action
+            where order_id = customer_order.id
+              and (subject = 'STATUS' or staff_action.status <> customer_order.status)),
+           (select min(at) from staff_involvement
+            where subject_id in (customer_order.id, customer_id)
+              and at >= (select list_closed_at from ballot where offer_id = customer_order.sale_id)))
+       end as touched_at
+from customer_order
+cross join jsonb_array_elements(lines) with ordinality as ordered (line, line_number)
+where origin = 'BALLOT';
+
+-- A row makes its ballot due, also after the ballot's end. The transaction of an order must not lock
+-- the ballot, because other transactions lock ballots before orders, so it only inserts a row here.
+create table won_order_change (
+    offer_id uuid not null
+);
+
+create index won_order_change_offer on won_order_change (offer_id);
+
+create function note_won_order_change() returns trigger language plpgsql as $$
+begin
+    insert into won_order_change (offer_id) values (new.sale_id);
+    return null;
+end $$;
+
+create trigger won_order_changed after update on customer_order for each row
+    when (new.origin = 'BALLOT'
+          and (new.status not in ('PENDING', 'NOTPAYED', 'PAYING')
+               or new.units_kept is distinct from old.units_kept))
+    execute function note_won_order_change();
 
 -- How many more units the customers of a release would like. They are granted from what is left.
 create table wish (
@@ -687,6 +945,159 @@ create table lost_period (
     leased_until   timestamptz not null
 );
 
+-- Module banktransfers
+
+-- The credits and reversals of the bank statements that staff have uploaded; see BankTransfer.
+-- Rows are deleted after about three months, because the bank's statement is the voucher.
+create table bank_transfer (
+    id             uuid        primary key,
+    booked_on      date        not null,
+    booked_at      time,
+    amount         bigint      not null, -- negative if the bank has taken a credit back
+    currency       text        not null,
+    payer          text        not null,
+    remittance     text        not null,
+    text_hash      text        not null, -- of payer and remittance, which can be erased
+    bank_reference text,
+    order_numbers  text        not null, -- those that the text names
+    obstacle       text,
+    state          text        not null,
+    order_id       uuid,
+    matched_by     text,
+    customer_id    uuid,                 -- whose name the row probably has
+    entry_id       uuid,                 -- the order's entry of money
+    uploaded_by    text        not null,
+    uploaded_at    timestamptz not null,
+    only_uploader  uuid,
+    decided_by     text,
+    decided_at     timestamptz,
+    -- A second text of the same transfer, and the parts of a split one (ADR 120).
+    second_text    text,
+    second_uploaded_by text,
+    first_part_id  uuid,
+    whole_amount   bigint,
+    constraint bank_transfer_has_one_entry unique (entry_id),
+    constraint bank_transfer_is_recorded_with_its_entry
+        check ((state = 'RECORDED') = (entry_id is not null)),
+    constraint bank_transfer_with_obstacle_is_not_counted
+        check (entry_id is null or obstacle is null and amount > 0),
+    constraint bank_transfer_second_text_has_uploader
+        check ((second_text is null) = (second_uploaded_by is null)),
+    constraint bank_transfer_part_has_whole
+        check ((first_part_id is null) = (whole_amount is null) and whole_amount > amount)
+);
+
+create index bank_transfer_day on bank_transfer (booked_on);
+create index bank_transfer_state on bank_transfer (state);
+
+-- What the merchant has confirmed about the rows of a bank's spreadsheet (ADR 120).
+create table bank_statement_answer (
+    titles_hash text not null,
+    question    text not null, -- a hash, so that no text of a statement is kept
+    answer      text not null,
+    constraint bank_statement_answer_pkey primary key (titles_hash, question)
+);
+
+-- Module invoices (ADR 103). Its tables have no foreign key to an order, because checking it would
+-- lock the order, and so could delay its payment or its parcel.
+
+-- How far the changes of orders have been read. Its lock lets one instance at a time issue documents.
+-- A trial has its own cursor and tasks, because its instances see no live payments, and still run
+-- while the shop goes live.
+create table invoice_cursor (
+    test          boolean not null,
+    change_number bigint  not null,
+    constraint invoice_cursor_pkey primary key (test)
+);
+
+insert into invoice_cursor (test, change_number) values (false, 0), (true, 0);
+
+-- The orders that may lack a document.
+create table invoice_task (
+    order_id uuid        not null,
+    test     boolean     not null,
+    request  bigint generated by default as identity, -- new with each change, so that none is lost during an attempt
+    due_at   timestamptz not null,
+    failures integer     not null default 0,
+    error    text,
+    constraint invoice_task_pkey primary key (order_id, test)
+);
+
+create index invoice_task_due on invoice_task (due_at);
+
+create table invoice_series (
+    name        text    not null,
+    last_number integer not null,
+    constraint invoice_series_pkey primary key (name)
+);
+
+-- Invoices and credit notes.
+create table invoice (
+    id               uuid        not null,
+    position         bigint generated always as identity,
+    series           text        not null,
+    number_in_series integer     not null,
+    number           text        not null,
+    kind             text        not null,
+    reason           text        not null,
+    corrects         text,       -- the number of an invoice
+    order_id         uuid        not null,
+    customer_id      uuid        not null,
+    booking          text,       -- its kind and time; null if only the buyer has changed
+    buyer_changed_at timestamptz, -- of the billing address that it has
+    total            bigint      not null, -- negative in a credit note
+    vat              bigint      not null, -- likewise
+    test             boolean     not null,
+    missing_letters  text        not null, -- that no font has
+    issued_at        timestamptz not null,
+    issued_on        date        not null, -- in the shop's zone
+    kept_until       timestamptz not null,
+    erased_at        timestamptz,
+    content          jsonb,      -- see Invoice
+    pdf              bytea,
+    constraint invoice_pkey primary key (id),
+    constraint invoice_position_is_unique unique (position),
+    constraint invoice_number_is_unique unique (number),
+    constraint invoice_number_in_series_is_unique unique (series, number_in_series),
+    constraint invoice_is_of_a_series foreign key (series) references invoice_series (name),
+    constraint invoice_is_whole_until_erased
+        check (num_nulls(content, pdf) = case when erased_at is null then 0 else 2 end),
+    constraint invoice_is_kept_for_its_time check (erased_at >= kept_until)
+);
+
+create index invoice_order on invoice (order_id);
+create index invoice_day on invoice (issued_on);
+create index invoice_issued on invoice (issued_at);
+create index invoice_expiry on invoice (kept_until) where erased_at is null;
+
+-- The only change that a document allows is the erasure of what it says about its buyer.
+create function refuse_change_of_invoice() returns trigger language plpgsql as $$
+declare
+    erasable constant text[] := array['erased_at', 'content', 'pdf', 'missing_letters'];
+begin
+    if tg_op = 'UPDATE' and old.erased_at is null and new.erased_at is not null
+       and to_jsonb(new) - erasable = to_jsonb(old) - erasable then
+        return new;
+    end if;
+    raise exception 'an issued invoice or credit note never changes'
+        using errcode = 'integrity_constraint_violation';
+end $$;
+
+create trigger invoice_never_changes before update or delete on invoice
+    for each row execute function refuse_change_of_invoice();
+create trigger invoice_is_never_truncated before truncate on invoice
+    execute function refuse_change_of_invoice();
+
+create table billing_address (
+    order_id    uuid        not null,
+    customer_id uuid        not null,
+    address     jsonb       not null, -- see BillingAddress
+    changed_at  timestamptz not null,
+    constraint billing_address_pkey primary key (order_id)
+);
+
+create index billing_address_customer on billing_address (customer_id, changed_at);
+
 -- Module fulfilment
 
 -- The orders whose addresses are no longer offered for new orders.
@@ -751,3 +1162,37 @@ create table shop_picture (
     content bytea not null,
     constraint shop_picture_pkey primary key (name)
 );
+
+-- Version guards
+
+insert into version_guard (migration, description, query)
+values ('V12__guard_content_pages.sql', 'content pages',
+        $$select from settings_change where section = 'CONTENT'$$);
+
+insert into version_guard (migration, description, query)
+values ('V17__guard_vat_rate_changes.sql', 'a VAT rate with a start date',
+        $$select from shop_settings
+          where jsonb_path_exists(document::jsonb, 'lax $.vat.changes[*].percent')
+             or jsonb_path_exists(document::jsonb, 'lax $.delivery.zones[*].vat.changes[*].percent')$$);
+
+insert into version_guard (migration, description, query)
+values ('V18__guard_prescribed_notices.sql', 'prescribed notices',
+        $$select from settings_change where section = 'NOTICES'$$);
+
+insert into version_guard (migration, description, query)
+values ('V5__correct_and_reinstate_direct_payments.sql',
+        'corrections of payments at pick-up or by transfer',
+        $$select from withdrawn_payment
+          union all select from returned_money where kind = 'CORRECTION'$$);
+
+insert into version_guard (migration, description, query)
+values ('V8__charge_vat_by_destination.sql',
+        'a delivery zone with VAT of its own, or a paid order whose rate of VAT has changed',
+        $$select from shop_settings
+          where jsonb_path_exists(document::jsonb, 'lax $.delivery.zones[*].vat.kind')
+          union all select from destination_change join customer_order on id = order_id
+                    where destination_change.vat_percent is distinct from customer_order.vat_percent$$);
+
+insert into version_guard (migration, description, query)
+values ('V9__issue_invoices.sql', 'settings for invoices',
+        $$select from settings_change where section = 'INVOICES'$$);

@@ -137,8 +137,50 @@ create table product_photo (
     type       text    not null,
     content    bytea   not null,
     hash       text    not null generated always as (encode(sha256(content), 'hex')) stored,
+    -- Smaller copies in the same format, which PhotoResizeJob makes. A copy is null if it would save
+    -- nothing.
+    is_resized boolean not null default false,
+    small      bytea,
+    medium     bytea,
+    large      bytea,
     constraint product_photo_once_per_position unique (product_id, position),
     constraint product_photo_type_is_known check (type in ('image/jpeg', 'image/png'))
+);
+
+create index product_photo_to_resize on product_photo (position) where not is_resized;
+
+-- Module prices
+
+-- A change of many prices. It begins as a preview, and its lines keep the prices that were previewed.
+create table price_change (
+    id         uuid        primary key,
+    rule       jsonb       not null, -- a PriceRule
+    created_at timestamptz not null,
+    created_by text        not null, -- the name of the member of staff, like applied_by and undone_by
+    applied_at timestamptz,
+    applied_by text,
+    undone_at  timestamptz,
+    undone_by  text,
+    constraint price_change_is_applied_before_undone check (undone_at is null or applied_at is not null)
+);
+
+-- One wine as the preview has found it. There is no reference to product, because staff may delete
+-- the wine.
+create table price_change_line (
+    change_id  uuid    not null references price_change (id) on delete cascade,
+    product_id uuid    not null,
+    position   integer not null, -- in the order of the wines' names
+    title      jsonb   not null, -- by language
+    bottle_ml  integer not null,
+    pack_size  integer not null,
+    old_price  bigint  not null,
+    new_price  bigint,           -- null if the rule gives the wine no other price
+    outcome    text    not null,
+    constraint price_change_line_pkey primary key (change_id, product_id),
+    constraint price_change_line_price_is_positive check (new_price > 0),
+    constraint price_change_line_outcome_is_known
+        check (outcome in ('PLANNED', 'UNCHANGED', 'TOO_LOW', 'TOO_HIGH', 'APPLIED', 'CHANGED_MEANWHILE',
+                           'UNDONE', 'KEPT'))
 );
 
 -- Module vocabulary
@@ -261,12 +303,56 @@ create table product_import_wine (
     import_id    uuid        not null references product_import (id) on delete cascade,
     product_id   uuid        not null,
     former_cells jsonb,                -- the cells that were changed; null for a new wine
+    -- Those cells, and those of the wine's size, as the import has left them; null for a new wine.
+    stored_cells jsonb,
     fingerprint  text        not null, -- of the wine as the import has left it
     held_back    boolean     not null, -- a draft only because of as_drafts
     stored_at    timestamptz not null,
     kept_because text,                 -- a KeptWine.Reason
     constraint product_import_wine_pkey primary key (import_id, product_id)
 );
+
+-- A row of an import that lacks something which every wine needs (ADR 102). It is not a product yet.
+create table product_import_draft (
+    id        uuid  primary key, -- the id that its wine will have
+    import_id uuid  references product_import (id) on delete set null,
+    step      jsonb not null,    -- an ImportStep
+    photos    jsonb not null,    -- the addresses, which are downloaded once it is a wine
+    remarks   jsonb not null     -- its faults name the fields that it lacks
+);
+
+create index product_import_draft_by_import on product_import_draft (import_id);
+
+-- A photo that an import has named for a wine. The row of a stored photo stays as long as its wine,
+-- so that a later list does not download it again. There is no reference to product, because the
+-- row is written before the import has stored a new wine.
+create table photo_download (
+    id          bigint generated always as identity primary key, -- in the order of a wine's photos
+    import_id   uuid references product_import (id) on delete set null,
+    product_id  uuid        not null,
+    address     text        not null, -- as the file has it
+    host        text        not null, -- empty if the address has none
+    state       text        not null,
+    attempts    integer     not null default 0,
+    due_at      timestamptz not null,
+    is_leased   boolean     not null default false, -- due_at is the end of a lease
+    failure     text,                 -- a PhotoFailure
+    http_status integer,
+    hash        text,                 -- of the product_photo that it has added
+    constraint photo_download_state_is_known check (state in ('WAITING', 'STORED', 'SKIPPED', 'FAILED')),
+    constraint photo_download_failure_has_reason check ((state = 'FAILED') = (failure is not null))
+);
+
+-- An address can be too long for an index.
+create unique index photo_download_once on photo_download (product_id, md5(address));
+create index photo_download_of_import on photo_download (import_id, state);
+create index photo_download_waiting on photo_download (host, id) where state = 'WAITING';
+
+-- The photos that staff have uploaded themselves.
+create view uploaded_photo as
+select product_id, hash
+from product_photo photo
+where not exists (select from photo_download d where d.product_id = photo.product_id and d.hash = photo.hash);
 
 -- Module stock
 
@@ -338,11 +424,13 @@ create table stock_hold (
 create index stock_hold_held on stock_hold (product_id, expires_at) where state = 'HELD';
 create index stock_hold_queue on stock_hold (product_id, queue_seq) where state = 'WAITING';
 create index stock_hold_of_sale on stock_hold (sale_id) where sale_id is not null;
-create index stock_hold_to_send on stock_hold (product_id) where state = 'COMMITTED' and not sent;
+-- With stock_hold_held and stock_hold_queue, this index covers all holds of a product.
+create index stock_hold_settled on stock_hold (product_id, state, sent, sent_at)
+    where state not in ('HELD', 'WAITING');
 
 -- Every change of on_hand, which is the sum of its movements.
 create table stock_movement (
-    id         bigint generated always as identity primary key,
+    id         bigint generated always as identity,
     product_id uuid        not null references product (id),
     kind       text        not null,
     quantity   integer     not null, -- what on_hand changed by
@@ -350,6 +438,8 @@ create table stock_movement (
     reason     text,                 -- of a correction: units were counted wrong, broken or found
     at         timestamptz not null,
     recorded_by text,                -- the name of the member of staff or of the API key
+    -- Movements are only read by product.
+    constraint stock_movement_of_product primary key (product_id, id),
     constraint stock_movement_once_per_reference unique (product_id, kind, reference),
     constraint stock_movement_kind_is_known
         check (kind in ('INITIAL', 'RECEIVED', 'SOLD', 'RETURNED', 'CORRECTED', 'COUNTER', 'SHORT')),
@@ -371,8 +461,28 @@ create index stock_hold_updated_at on stock_hold using brin (updated_at)
 create index stock_movement_at on stock_movement using brin (at)
     with (pages_per_range = 32, autosummarize = on);
 
--- It then adds up what orders have bought of each product that has changed.
-create index stock_hold_sold on stock_hold (product_id) where state in ('COMMITTED', 'RETURNED');
+-- The totals of a product's movements up to an id. Movements are inserted under the lock of the stock
+-- row, so those of one product commit in the order of their ids. Any row may be deleted, and is then
+-- computed again.
+create table stock_ledger_checkpoint (
+    product_id uuid   primary key references product (id) on delete cascade,
+    through_id bigint not null,
+    movements  bigint not null,
+    units      bigint not null
+);
+
+-- The totals of each product's ledger: its checkpoint and the movements after it.
+create view stock_ledger_total as
+select s.product_id,
+       coalesce(c.movements, 0) + later.movements as movements,
+       coalesce(c.units, 0) + later.units as units
+from stock s
+left join stock_ledger_checkpoint c using (product_id)
+cross join lateral (
+    select count(*) as movements, coalesce(sum(quantity), 0) as units
+    from stock_movement m
+    -- With an upper bound the planner expects few rows, and uses the primary key even for a bestseller.
+    where m.product_id = s.product_id and m.id > coalesce(c.through_id, 0) and m.id <= 9223372036854775807) later;
 
 -- The one allotment that each sale has or had, and its requests that were refused. Rows are never
 -- deleted, so that a repeated command gets its earlier answer.
@@ -389,6 +499,10 @@ create table stock_allotment (
     given_back  integer     not null default 0,
     written_off integer     not null default 0,
     taken       integer     not null default 0, -- sold at the counter; quantity is without them
+    restored    integer     not null default 0, -- of taken, those that came back; they are in quantity again
+    -- Units that a sale wrote off when the counter had just taken them. They were taken from other claims
+    -- instead, and quantity still includes them (ADR 88).
+    written_off_elsewhere integer     not null default 0,
     promised    integer     not null default 0, -- to the customers on an allocation's list
     promised_at timestamptz not null default 'epoch',
     created_at  timestamptz not null,
@@ -399,6 +513,7 @@ create table stock_allotment (
     constraint stock_allotment_quantity_is_positive
         check (quantity >= 0 and given_back >= 0 and written_off >= 0 and taken >= 0
                and quantity + given_back + written_off + taken > 0),
+    constraint stock_allotment_elsewhere_not_negative check (written_off_elsewhere >= 0),
     constraint stock_allotment_price_is_positive check (price > 0),
     constraint stock_allotment_has_its_units
         check (state not in ('OPEN', 'RETURNED')
@@ -449,6 +564,7 @@ create table stock_report (
 );
 
 create unique index stock_report_one_count on stock_report (product_id) where kind = 'COUNT';
+create index stock_report_at on stock_report (product_id, at);
 
 -- Module replenishment
 
@@ -498,3 +614,10 @@ create table ad_suspension (
 );
 
 create index ad_suspension_back_since on ad_suspension (back_since);
+
+-- Version guards
+
+insert into version_guard (migration, description, query)
+values ('V2__book_write_offs_that_cross_the_counter.sql',
+        'an open sale whose write-off has crossed a sale at the counter',
+        $$select from stock_allotment where state = 'OPEN' and written_off_elsewhere > 0$$);

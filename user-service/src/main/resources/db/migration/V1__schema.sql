@@ -10,6 +10,8 @@ create table member (
     name                   text        not null,
     password_hash          text        not null,
     locale                 text        not null,
+    -- False while an account has the language that it was given when it was created for its owner.
+    locale_chosen          boolean     not null default true,
     grade                  text        not null,
     role                   text        not null,
 
@@ -35,6 +37,8 @@ create table member (
     note                   text,
     imported_at            timestamptz,
     unclaimed              boolean     not null default false,
+    -- True if the account began with a guest checkout, or was claimed by a login link.
+    began_as_guest         boolean     not null default false,
 
     -- The latest decision about advertising.
     advertising_agreed     boolean,
@@ -57,7 +61,7 @@ create table member (
     constraint member_email_fits_an_envelope check (char_length(email) between 3 and 254),
     constraint member_name_has_a_length check (char_length(name) between 1 and 100),
     constraint member_grade_is_known check (grade in ('STANDARD', 'VIP')),
-    constraint member_role_is_known check (role in ('CUSTOMER', 'CELLAR', 'SUPPORT', 'ADMIN')),
+    constraint member_role_is_known check (role in ('CUSTOMER', 'CELLAR', 'SUPPORT', 'ACCOUNTING', 'ADMIN')),
     constraint member_confirmation_is_whole check (
         email_confirmed = (confirmed_mailbox is not null) and email_confirmed = (confirmed_at is not null)),
     constraint member_advertising_decision_is_whole check (
@@ -97,6 +101,27 @@ create table spent_challenge (
     spent_at  timestamptz not null
 );
 
+-- Module directory
+
+-- A substring is a prefix of a suffix, so a GIN index on suffixes(text) finds the candidates for
+-- containing(part). Unlike pg_trgm, this also works for parts of one or two characters, such as
+-- Korean names. The suffixes are truncated, so a query must recheck the candidates.
+create function suffixes(whole text) returns tsvector language sql immutable strict
+    return array_to_tsvector(array(
+        select substr(whole, start, 16) from generate_series(1, length(whole)) as start));
+
+-- The cast of the vector to text quotes the part.
+create function containing(part text) returns tsquery language sql immutable strict
+    return (array_to_tsvector(array[left(part, 16)])::text || ':*')::tsquery;
+
+-- Every search reads the whole pending list, so it is kept short.
+create index member_search on member
+    using gin (suffixes(lower(replace(name, ' ', '') || ' ' || email)))
+    with (gin_pending_list_limit = 128);
+create index member_name on member (lower(name), id);
+create index member_unclaimed on member (id) where unclaimed;
+create index member_advertising_agreed on member (id) where advertising_agreed;
+
 -- Module email
 
 -- The links in mails that confirm an address, reset a password or claim an account.
@@ -108,7 +133,8 @@ create table email_token (
     expires_at  timestamptz not null,
     -- The links that staff send have a quota of their own, which no visitor can use up.
     by_staff    boolean     not null,
-    constraint email_token_purpose_is_known check (purpose in ('CONFIRM_EMAIL', 'RESET_PASSWORD', 'CLAIM_ACCOUNT'))
+    constraint email_token_purpose_is_known check (
+        purpose in ('CONFIRM_EMAIL', 'RESET_PASSWORD', 'CLAIM_ACCOUNT', 'LOG_IN'))
 );
 
 create index email_token_customer_id on email_token (customer_id);
@@ -175,7 +201,7 @@ create table staff_invitation (
     token_hash  bytea       not null, -- SHA-256; the token itself is not stored
     invited_by  uuid        not null references member (id) on delete cascade,
     expires_at  timestamptz not null,
-    constraint staff_invitation_role_is_known check (role in ('CELLAR', 'SUPPORT', 'ADMIN'))
+    constraint staff_invitation_role_is_known check (role in ('CELLAR', 'SUPPORT', 'ACCOUNTING', 'ADMIN'))
 );
 
 create index staff_invitation_invited_by on staff_invitation (invited_by);
@@ -200,11 +226,13 @@ create table api_key (
     roles        text[]      not null,
     created_at   timestamptz not null,
     created_by   text        not null, -- the name of the administrator
+    creator_id   uuid,       -- that administrator, who may be deleted
+    expires_at   timestamptz, -- null if the key is valid until it is revoked
     last_used_at timestamptz,
     revoked_at   timestamptz,
     revoked_by   text,
     constraint api_key_hash_is_unique unique (key_hash),
-    constraint api_key_roles_are_allowed check (roles <@ array['CELLAR', 'SUPPORT'])
+    constraint api_key_roles_are_allowed check (roles <@ array['CELLAR', 'SUPPORT', 'ACCOUNTING'])
 );
 
 -- Module password
@@ -299,6 +327,7 @@ create table refresh_family (
     id            uuid primary key,
     customer_id   uuid        not null references member (id) on delete cascade,
     provider      text, -- null for a login with a password or a passkey
+    user_agent    text, -- of the login request, by which members tell their logins apart
     created_at    timestamptz not null,
     ended_at      timestamptz,
     ended_because text,
@@ -313,11 +342,13 @@ create index refresh_family_ended_at on refresh_family (ended_at) where ended_at
 
 -- A spent token stays until it would have expired, so that using it again is noticed.
 create table refresh_token (
-    token_hash bytea primary key, -- SHA-256; the token itself is not stored
-    family_id  uuid        not null references refresh_family (id) on delete cascade,
-    issued_at  timestamptz not null,
-    expires_at timestamptz not null,
-    spent_at   timestamptz
+    token_hash     bytea primary key, -- SHA-256; the token itself is not stored
+    family_id      uuid        not null references refresh_family (id) on delete cascade,
+    issued_at      timestamptz not null,
+    expires_at     timestamptz not null,
+    spent_at       timestamptz,
+    -- The SHA-256, in hex, of the Idempotency-Key of the request that spent the token (ADR 77).
+    spent_with_key text
 );
 
 create index refresh_token_family_id on refresh_token (family_id);
@@ -345,3 +376,14 @@ create table signing_key (
     constraint signing_key_kid_once unique (kid),
     constraint signing_key_generation_is_positive check (generation > 0)
 );
+
+-- Version guards
+
+insert into version_guard (migration, description, query)
+values ('V2__add_accounting_and_ends_of_keys.sql',
+        'the role ACCOUNTING, or API keys with an end',
+        $$select from member where role = 'ACCOUNTING'
+          union all select from staff_invitation where role = 'ACCOUNTING'
+          union all select from role_change where 'ACCOUNTING' in (old_role, new_role)
+          union all select from api_key
+                    where 'ACCOUNTING' = any(roles) or expires_at is not null and revoked_at is null$$);

@@ -3,6 +3,7 @@
 -- Messages that did not come from Kafka, written with the change that causes them. A row is leased
 -- to the process that wrote it, which sends it right after its commit and deletes it; what is still
 -- here when the lease is over was left by a crash or an outage, and anybody may send it.
+-- leased_until has no index, because every sweep reads the whole table to measure the backlog.
 create table outbox (
     id           bigint generated always as identity primary key,
     message_id   text        not null,
@@ -16,8 +17,6 @@ create table outbox (
     attempts     integer     not null default 0,
     last_error   text
 );
-
-create index outbox_leased_until on outbox (leased_until);
 
 -- The answer a creating request got, kept with the thing it created.
 create table idempotency_key (

@@ -53,7 +53,11 @@ class AuditIT {
     @Test
     void the_regular_run_checks_only_what_has_changed_or_is_suspect() {
         var order = mall.anOrder().value();
-        jdbc.sql("insert into redemption values (:order, 'UNKNOWN', 'REDEEMED', 1, null, :at, :at)")
+        jdbc.sql(
+                        """
+                        insert into redemption (order_id, coupon_code, state, discount, redeemed_at, updated_at)
+                        values (:order, 'UNKNOWN', 'REDEEMED', 1, :at, :at)
+                        """)
                 .param("order", order)
                 .param("at", OffsetDateTime.parse("2999-01-01T00:00:00Z"))
                 .update();
@@ -82,8 +86,8 @@ class AuditIT {
         var order = mall.anOrder();
         jdbc.sql(
                         """
-                        insert into redemption
-                        values (:order, :code, 'REDEEMED', 1, null, now(), now())
+                        insert into redemption (order_id, coupon_code, state, discount, redeemed_at, updated_at)
+                        values (:order, :code, 'REDEEMED', 1, now(), now())
                         """)
                 .param("order", order.value())
                 .param("code", code)

@@ -97,7 +97,7 @@ record YearOfOrders(String order, String customer, String release) {
                     placed_at
                 from customer_order
                 where number % 500 = 0 and lines <> '[]';
-                insert into returned_money
+                insert into returned_money (at, order_id, kind, amount)
                 select placed_at, id, 'REFUND', 1000 from customer_order where number % 20 = 0
                 """);
     }

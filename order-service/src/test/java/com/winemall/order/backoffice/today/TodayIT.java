@@ -54,7 +54,7 @@ class TodayIT {
             paid(20_000, "2001-03-01T15:00:00Z");
             paid(40_000, "2001-03-01T15:20:00Z");
             jdbc.sql(
-                            "insert into returned_money values ('2001-03-01T15:10:00Z', ?, 'REFUND', 3000)")
+                            "insert into returned_money (at, order_id, kind, amount) values ('2001-03-01T15:10:00Z', ?, 'REFUND', 3000)")
                     .param(yesterdays)
                     .update();
 
