@@ -134,10 +134,3 @@ create table code_guess (
 );
 
 create index code_guess_since on code_guess (since);
-
--- Version guards
-
-insert into version_guard (migration, description, query)
-values ('V2__add_discount_codes.sql',
-        'orders with a discount code',
-        $$select from redemption where state = 'REDEEMED' and discount_code_id is not null$$);

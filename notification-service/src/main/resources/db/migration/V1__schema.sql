@@ -120,22 +120,6 @@ create index mail_notice_age on mail (created_at)
                        'ORDER_SHIPPED', 'ORDER_READY', 'PICKUP_REMINDER', 'ORDER_COLLECTED',
                        'OUT_OF_STOCK', 'ORDER_TIMED_OUT', 'ORDER_CANCELED', 'ORDER_REFUNDED');
 
--- sent_text names its customer. An empty one also keeps a mail that is being sent from storing its
--- text afterwards.
-create function erase_sent_texts() returns trigger language plpgsql as $$
-begin
-    update mail
-    set sent_text = ''
-    where customer_id = new.id;
-    return null;
-end
-$$;
-
-create trigger customer_left
-    after update of has_left on customer
-    for each row when (new.has_left and not old.has_left)
-    execute function erase_sent_texts();
-
 -- The requests of staff to send a mail again, with what had become of the mail before.
 create table mail_resend (
     id                  bigint generated always as identity,
@@ -164,9 +148,9 @@ create table settled_cause (
 -- Notices for all administrators. A row waits here until user-service has said who they are, and is
 -- then replaced by their mails.
 create table administrator_notice (
-    cause                text constraint security_notice_cause_not_null not null constraint security_notice_pkey primary key,
-    kind                 text not null default 'SECURITY_NOTICE',
-    facts                json constraint security_notice_facts_not_null not null,
+    cause                text primary key,
+    kind                 text not null,
+    facts                json not null,
     former_administrator uuid -- gets the notice as well
 );
 
@@ -406,15 +390,3 @@ create table webhook_snapshot (
     due_at timestamptz not null default 'epoch'
 );
 insert into webhook_snapshot (topic) values ('STOCK'), ('SALES');
-
--- Version guards
-
-insert into version_guard (migration, description, query)
-values ('V4__report_failing_webhooks.sql',
-        'webhooks with the topic CUSTOMERS',
-        $$select from webhook_endpoint where 'CUSTOMERS' = any(topics)$$);
-
-insert into version_guard (migration, description, query)
-values ('V5__guard_invoice_webhooks.sql',
-        'webhooks with the topic INVOICES',
-        $$select from webhook_endpoint where 'INVOICES' = any(topics)$$);

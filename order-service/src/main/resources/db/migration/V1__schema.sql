@@ -197,24 +197,6 @@ create index payment_due_at on payment (due_at) where due_at is not null;
 create index payment_updated_at on payment using brin (updated_at) with (autosummarize = on);
 create index payment_captured_at on payment using brin (captured_at) with (autosummarize = on);
 
--- Version 1.1.0 leases an authorised payment, but has no step for it. Taking that lease therefore
--- starts the order's timer, which both versions handle (ADR 118). Other transactions lock the order
--- first, so waiting for it could deadlock; a locked order is left to the next lease.
-create function start_order_timer() returns trigger language plpgsql as $$
-begin
-    update customer_order set due_at = old.due_at
-    where id = (select id from customer_order where id = new.order_id for no key update skip locked);
-    if found then
-        new.due_at := null;
-    end if;
-    return new;
-end $$;
-
-create trigger payment_lease_expired before update on payment for each row
-    when (old.status = 'AUTHORIZED' and new.status = 'AUTHORIZED' and new.way = 'PROVIDER'
-          and new.due_at > old.due_at)
-    execute function start_order_timer();
-
 -- How often a customer got more time to pay an order, and the last request for it.
 create table payment_extension (
     order_id       uuid        not null,
@@ -369,12 +351,12 @@ create sequence booking_number;
 -- Money that went back to customers. Rows are only added, so the accounts of a month that is over
 -- stay as they were: a refund that fails later gets a second, negative row.
 create table returned_money (
-    number        bigint      default nextval('booking_number'),
+    number        bigint      not null default nextval('booking_number'),
     at            timestamptz not null,
     order_id      uuid        not null,
     kind          text        not null,
     amount        bigint      not null,
-    change_number bigint,     -- see number_change
+    change_number bigint      not null, -- see number_change
     -- A CORRECTION takes the sale of an order back that cannot be reopened. A PAYMENT, whose amount is
     -- negative, books it again.
     constraint returned_money_kind_is_known
@@ -401,7 +383,7 @@ create table withdrawn_payment (
     country      text,
     vat_percent  numeric,
     vat_zone     text,
-    is_export    boolean     not null default false
+    is_export    boolean     not null
 );
 
 create index withdrawn_payment_order on withdrawn_payment (order_id);
@@ -881,8 +863,8 @@ create table wish (
     constraint wish_granted_has_an_order check ((granted is null) = (order_id is null))
 );
 
--- What customers were told when they entered a release, for operators. It comes from order.entries
--- and may lack results; pool and place are what counts.
+-- What customers were told when they entered a release, for operators. It may lack results;
+-- pool and place are what counts.
 create table sale_entry (
     id          uuid        not null,
     sale_id     uuid        not null,
@@ -1162,37 +1144,3 @@ create table shop_picture (
     content bytea not null,
     constraint shop_picture_pkey primary key (name)
 );
-
--- Version guards
-
-insert into version_guard (migration, description, query)
-values ('V12__guard_content_pages.sql', 'content pages',
-        $$select from settings_change where section = 'CONTENT'$$);
-
-insert into version_guard (migration, description, query)
-values ('V17__guard_vat_rate_changes.sql', 'a VAT rate with a start date',
-        $$select from shop_settings
-          where jsonb_path_exists(document::jsonb, 'lax $.vat.changes[*].percent')
-             or jsonb_path_exists(document::jsonb, 'lax $.delivery.zones[*].vat.changes[*].percent')$$);
-
-insert into version_guard (migration, description, query)
-values ('V18__guard_prescribed_notices.sql', 'prescribed notices',
-        $$select from settings_change where section = 'NOTICES'$$);
-
-insert into version_guard (migration, description, query)
-values ('V5__correct_and_reinstate_direct_payments.sql',
-        'corrections of payments at pick-up or by transfer',
-        $$select from withdrawn_payment
-          union all select from returned_money where kind = 'CORRECTION'$$);
-
-insert into version_guard (migration, description, query)
-values ('V8__charge_vat_by_destination.sql',
-        'a delivery zone with VAT of its own, or a paid order whose rate of VAT has changed',
-        $$select from shop_settings
-          where jsonb_path_exists(document::jsonb, 'lax $.delivery.zones[*].vat.kind')
-          union all select from destination_change join customer_order on id = order_id
-                    where destination_change.vat_percent is distinct from customer_order.vat_percent$$);
-
-insert into version_guard (migration, description, query)
-values ('V9__issue_invoices.sql', 'settings for invoices',
-        $$select from settings_change where section = 'INVOICES'$$);

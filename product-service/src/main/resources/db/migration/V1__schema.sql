@@ -614,10 +614,3 @@ create table ad_suspension (
 );
 
 create index ad_suspension_back_since on ad_suspension (back_since);
-
--- Version guards
-
-insert into version_guard (migration, description, query)
-values ('V2__book_write_offs_that_cross_the_counter.sql',
-        'an open sale whose write-off has crossed a sale at the counter',
-        $$select from stock_allotment where state = 'OPEN' and written_off_elsewhere > 0$$);

@@ -226,7 +226,7 @@ create table api_key (
     roles        text[]      not null,
     created_at   timestamptz not null,
     created_by   text        not null, -- the name of the administrator
-    creator_id   uuid,       -- that administrator, who may be deleted
+    creator_id   uuid        not null, -- that administrator, who may be deleted
     expires_at   timestamptz, -- null if the key is valid until it is revoked
     last_used_at timestamptz,
     revoked_at   timestamptz,
@@ -376,14 +376,3 @@ create table signing_key (
     constraint signing_key_kid_once unique (kid),
     constraint signing_key_generation_is_positive check (generation > 0)
 );
-
--- Version guards
-
-insert into version_guard (migration, description, query)
-values ('V2__add_accounting_and_ends_of_keys.sql',
-        'the role ACCOUNTING, or API keys with an end',
-        $$select from member where role = 'ACCOUNTING'
-          union all select from staff_invitation where role = 'ACCOUNTING'
-          union all select from role_change where 'ACCOUNTING' in (old_role, new_role)
-          union all select from api_key
-                    where 'ACCOUNTING' = any(roles) or expires_at is not null and revoked_at is null$$);

@@ -52,7 +52,7 @@ public class MailRetention implements RetentionPolicyProvider {
 
     /// Deletes everything that contains the addresses of customers who have left: mails that were
     /// sent to a plain address instead of a member, error texts from the provider, delivery
-    /// addresses, and suppressions.
+    /// addresses, the texts of sent emails, and suppressions.
     public void forgetAddresses(Collection<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;
@@ -97,6 +97,10 @@ public class MailRetention implements RetentionPolicyProvider {
                                 .formatted(IMPERSONAL_FACTS))
                 .param("customers", texts(customers, id -> id))
                 .param("kinds", texts(WITH_PERSONAL_FIELDS, MailKind::name))
+                .update();
+        // An empty text also keeps an email that is being sent from storing its text afterwards.
+        jdbc.sql("update mail set sent_text = '' where customer_id = any(:customers::uuid[])")
+                .param("customers", texts(customers, id -> id))
                 .update();
     }
 

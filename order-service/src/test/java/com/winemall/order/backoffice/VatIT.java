@@ -116,21 +116,6 @@ class VatIT {
     }
 
     @Test
-    void version_one_is_kept_from_starting_while_a_zone_has_vat_of_its_own() {
-        var guard =
-                jdbc.sql("select query from version_guard where migration like 'V8%'")
-                        .query(String.class)
-                        .single();
-        int withVat = jdbc.sql(guard).query().listOfRows().size();
-
-        save(ZONES.replace("EXPORT", "SHOP_RATE")
-                        .replace("OWN_RATE\",\"percent\":25", "SHOP_RATE\""))
-                .expect(200);
-
-        assertThat(jdbc.sql(guard).query().listOfRows()).hasSize(withVat - 1);
-    }
-
-    @Test
     void the_day_of_the_payment_decides_the_rate_of_an_order_and_of_its_refunds()
             throws IOException {
         var today = LocalDate.ofInstant(TestClock.now(), settings.get().zone());
@@ -170,24 +155,6 @@ class VatIT {
         assertThat(save("region", region).invalidField()).isEqualTo("value.vatPercent");
         assertThat(save(ZONES.replace(":25", ":26")).invalidField())
                 .isEqualTo("value.zones[1].vat.percent");
-    }
-
-    @Test
-    void version_one_one_is_kept_from_starting_while_a_rate_has_a_start_date() {
-        var guard =
-                jdbc.sql("select query from version_guard where migration like 'V17%vat%'")
-                        .query(String.class)
-                        .single();
-        assertThat(jdbc.sql(guard).query().listOfRows()).isEmpty();
-
-        save(finland(LocalDate.of(2030, 1, 1))).expect(200);
-        assertThat(jdbc.sql(guard).query().listOfRows()).hasSize(1);
-        save(ZONES.replace(":25", ":25,\"changes\":[]")).expect(200);
-        save("vat", "{\"percent\":19,\"changes\":[]}").expect(200);
-        assertThat(jdbc.sql(guard).query().listOfRows()).isEmpty();
-        save("vat", "{\"percent\":19,\"changes\":[{\"from\":\"2030-01-01\",\"percent\":21}]}")
-                .expect(200);
-        assertThat(jdbc.sql(guard).query().listOfRows()).hasSize(1);
     }
 
     @Test

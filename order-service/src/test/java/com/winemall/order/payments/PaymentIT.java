@@ -28,7 +28,6 @@ import com.winemall.order.ShortenedTimeouts;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.OrderWatcherRegistry;
-import com.winemall.order.orders.PaymentRepository;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.provider.Charge;
 import com.winemall.order.orders.core.provider.PaymentMode;
@@ -567,27 +566,6 @@ class PaymentIT {
                                 > 1);
         saga.commitStock(order);
         customer.awaitStatus(order, "PREPARING");
-    }
-
-    /// Version 1.1.0 takes the lease, and has no next step (ADR 118).
-    @Test
-    void leasing_an_authorised_payment_is_enough_to_start_the_orders_timer(
-            @Autowired OrderRepository orders,
-            @Autowired PaymentRepository payments,
-            @Autowired TransactionOperations transactions) {
-        var order = shop.accepted();
-        var response = shop.startPaying(order, customer);
-        var expiry = payments.find(order).map(Payment::dueAt).orElseThrow();
-
-        transactions.executeWithoutResult(transaction -> {
-            transaction.setRollbackOnly();
-            payments.lease(expiry, expiry.plus(Payment.LEASE), Integer.MAX_VALUE);
-
-            assertThat(orders.find(order).orElseThrow().dueAt()).isEqualTo(expiry);
-            assertThat(payments.find(order).orElseThrow().dueAt()).isNull();
-        });
-        saga.commitStock(order);
-        response.join().expect(200);
     }
 
     @Test

@@ -4,15 +4,16 @@ import static com.winemall.release.Project.ROOT;
 import static com.winemall.release.Project.find;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Unreleased migrations must not block orders while they build an index (ADR 117).
+/// Migrations must not block orders while they build an index (ADR 117).
 class IndexMigrationsTest {
+
+    /// It runs on an empty database.
+    private static final String BASELINE = "V1__schema.sql";
 
     private static final String CONCURRENT_STEP =
             "drop index concurrently if exists (\\w+); ?(create (unique )?index concurrently \\1 [^;]+; ?)?";
@@ -23,21 +24,13 @@ class IndexMigrationsTest {
 
     @Test
     void existing_tables_are_indexed_only_concurrently() {
-        var released =
-                Project.files(Path.of("kept"))
-                        .filter(it -> it.endsWith("files.sha256"))
-                        .map(Project::read)
-                        .collect(Collectors.joining());
-
         var migrations =
                 Project.MODULES.stream()
                         .flatMap(it -> Project.files(ROOT.resolve(it + "/src/main/resources/db")));
 
         assertThat(migrations)
                 .isNotEmpty()
-                .filteredOn(it ->
-                        !released.contains(ROOT.relativize(it).toString())
-                                && !isOnline(Project.read(it)))
+                .filteredOn(it -> !it.endsWith(BASELINE) && !isOnline(Project.read(it)))
                 .as("see \"Flyway migrations\" in docs/conventions.md")
                 .isEmpty();
     }

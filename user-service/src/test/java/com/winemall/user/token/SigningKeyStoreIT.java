@@ -147,13 +147,7 @@ class SigningKeyStoreIT {
     private static JdbcClient freshDatabase() {
         var database =
                 new DriverManagerDataSource(Backends.get().freshDatabase(), "postgres", "postgres");
-        // The later migrations need the tables of the starter, and leave the keys alone.
-        Flyway.configure()
-                .dataSource(database)
-                .locations("classpath:db/migration")
-                .target("1")
-                .load()
-                .migrate();
+        Flyway.configure().dataSource(database).locations("classpath:db/migration").load().migrate();
         return JdbcClient.create(database);
     }
 

@@ -99,8 +99,7 @@ public class MoneyMovementRepository {
                     from order_reduction
                     where order_id = customer_order.id
                       and (amount > 0 or retained > 0 or requested_at > captured_at)) as reductions,
-                   (select jsonb_agg(to_jsonb(entry) - 'number'
-                                     order by number nulls first, at, kind <> 'CORRECTION', amount)
+                   (select jsonb_agg(to_jsonb(entry) - 'number' order by number)
                     from (%s
                           union all
                           select number, at, kind, amount, false, null
