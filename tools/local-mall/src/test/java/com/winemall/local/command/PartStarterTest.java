@@ -8,6 +8,7 @@ import com.winemall.local.parts.Part;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -115,6 +116,19 @@ class PartStarterTest {
         assertThat(log.explanation()).isEqualTo("\n  Another schema\n  Use --fresh");
     }
 
+    @Test
+    void a_service_that_refuses_its_database_passes_on_the_advice_to_start_fresh()
+            throws IOException {
+        var log = new MallHome(directory, directory).log("one");
+        Files.createDirectories(log.getParent());
+        var service = new FakePart("one", true);
+        service.logged = "\nDescription:\n\nIncompatible\n\nAction:\n\nRun ./mall up --fresh\n";
+
+        assertThatThrownBy(() -> starting.start(List.of(service)))
+                .isInstanceOf(CommandFailedException.class)
+                .hasMessageContaining("Incompatible\n  Run ./mall up --fresh");
+    }
+
     /// Runs in this process.
     private final class FakePart implements Part {
 
@@ -123,6 +137,7 @@ class PartStarterTest {
         private volatile boolean runs;
         private List<Integer> ports = List.of();
         private List<FakePart> sameProcess = List.of();
+        private String logged = "";
 
         FakePart(String name, boolean fails) {
             this.name = name;
@@ -147,6 +162,13 @@ class PartStarterTest {
         @Override
         public void start() {
             launched.add(name);
+            if (!logged.isEmpty()) {
+                try {
+                    Files.writeString(new MallHome(directory, directory).log(name), logged);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
             runs = true;
             sameProcess.forEach(other -> other.runs = true);
         }

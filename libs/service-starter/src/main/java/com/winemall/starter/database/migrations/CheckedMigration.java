@@ -76,13 +76,14 @@ record CheckedMigration(FlywayMigrationStrategy migration) implements FlywayMigr
         return isOfService(location) ? HISTORY : HISTORY + "_" + library;
     }
 
+    /// A database that began with another baseline has another checksum for it.
     private static void requireUnchanged(List<MigrationInfo> migrations) {
         if (!migrations.stream()
                 .filter(it -> !it.getState().isFailed())
                 .allMatch(MigrationInfo::isChecksumMatching)) {
             throw new InvalidSettingException(
-                    "The database was created by a build with another schema, and this build cannot migrate it",
-                    "Start with an empty database, or with the build that created this one. For the local mall, ./mall up --fresh deletes all data and starts anew");
+                    "The database was created by an incompatible version, such as 1.x or an unreleased build. This version cannot migrate it, and has changed nothing",
+                    "Use an empty database, or the version that created this one. For the local mall, run ./mall up --fresh, which deletes all data");
         }
     }
 

@@ -188,14 +188,40 @@ class MigrationsIT {
     }
 
     @Test
-    void a_database_of_a_build_with_another_schema_is_refused() {
+    void a_changed_migration_of_the_service_is_refused() {
         migrate();
         jdbc.sql("update flyway_schema_history set checksum = checksum + 1 where version = '1'")
                 .update();
 
         assertThatThrownBy(() -> awaitSchema(Duration.ZERO))
                 .isInstanceOf(InvalidSettingException.class)
-                .hasMessageContaining("created by a build with another schema");
+                .hasMessageContaining("created by an incompatible version");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "await", "only"})
+    void a_database_with_another_baseline_stops_the_service_and_stays_unchanged(String migrations)
+            throws Exception {
+        var scripts = Files.createDirectory(directory.resolve("starter"));
+        Files.writeString(scripts.resolve("V1__schema.sql"), "create table other (id int);");
+        Files.writeString(scripts.resolve("V2__add_name.sql"), "alter table other add name text;");
+        Flyway.configure()
+                .dataSource(url, USER, PASSWORD)
+                .locations("filesystem:" + scripts)
+                .table("flyway_schema_history_starter")
+                .load()
+                .migrate();
+        var history = jdbc.sql("select * from flyway_schema_history_starter");
+        var before = history.query().listOfRows();
+
+        var ended = run(migrations, "--winemall.kafka.servers=127.0.0.1:1");
+
+        assertThat(ended.exitCode()).as(ended.said()).isEqualTo(1);
+        assertThat(ended.said())
+                .containsPattern("Description:\\s+The database was created by an incompatible")
+                .containsPattern("Action:\\s+.*mall up --fresh");
+        assertThat(tables()).containsExactlyInAnyOrder("other", "flyway_schema_history_starter");
+        assertThat(history.query().listOfRows()).isEqualTo(before);
     }
 
     private void migrate() {
