@@ -746,18 +746,18 @@ create table ballot (
 
 -- What the entrants of a ballot ask for. The list is made of the entries that are not withdrawn.
 create table ballot_entry (
-    offer_id      uuid        not null references sale (id),
-    customer_id   uuid        not null,
-    person        text        collate "C" not null, -- the hash that stands for the customer in public
-    units         integer[]   not null, -- for each item of the offer
-    accepts_fewer boolean     not null,
-    mailbox       text,       -- a hash that includes the offer
-    excluded_by   text,       -- the member of staff
+    offer_id         uuid        not null references sale (id),
+    customer_id      uuid        not null,
+    person           text        collate "C" not null, -- the hash that stands for the customer in public
+    units            integer[]   not null, -- for each item of the offer
+    accepts_fewer    boolean     not null,
+    mailbox          text,       -- a hash that includes the offer
+    excluded_by      text,       -- the member of staff
     -- These two count only while excluded_by is set.
-    excluded_at   timestamptz,
+    excluded_at      timestamptz,
     exclusion_reason text,
-    withdrawn     boolean     not null default false, -- the row stays, so that its exclusion does
-    entered_at    timestamptz not null,
+    withdrawn        boolean     not null default false, -- the row stays, so that its exclusion does
+    entered_at       timestamptz not null,
     constraint ballot_entry_once_per_customer primary key (offer_id, customer_id)
 );
 
@@ -863,8 +863,8 @@ create table wish (
     constraint wish_granted_has_an_order check ((granted is null) = (order_id is null))
 );
 
--- What customers were told when they entered a release, for operators. It may lack results;
--- pool and place are what counts.
+-- What customers were told when they entered a release, for operators. It may lack results; pool and
+-- place are what counts.
 create table sale_entry (
     id          uuid        not null,
     sale_id     uuid        not null,
@@ -932,32 +932,32 @@ create table lost_period (
 -- The credits and reversals of the bank statements that staff have uploaded; see BankTransfer.
 -- Rows are deleted after about three months, because the bank's statement is the voucher.
 create table bank_transfer (
-    id             uuid        primary key,
-    booked_on      date        not null,
-    booked_at      time,
-    amount         bigint      not null, -- negative if the bank has taken a credit back
-    currency       text        not null,
-    payer          text        not null,
-    remittance     text        not null,
-    text_hash      text        not null, -- of payer and remittance, which can be erased
-    bank_reference text,
-    order_numbers  text        not null, -- those that the text names
-    obstacle       text,
-    state          text        not null,
-    order_id       uuid,
-    matched_by     text,
-    customer_id    uuid,                 -- whose name the row probably has
-    entry_id       uuid,                 -- the order's entry of money
-    uploaded_by    text        not null,
-    uploaded_at    timestamptz not null,
-    only_uploader  uuid,
-    decided_by     text,
-    decided_at     timestamptz,
+    id                 uuid        primary key,
+    booked_on          date        not null,
+    booked_at          time,
+    amount             bigint      not null, -- negative if the bank has taken a credit back
+    currency           text        not null,
+    payer              text        not null,
+    remittance         text        not null,
+    text_hash          text        not null, -- of payer and remittance, which can be erased
+    bank_reference     text,
+    order_numbers      text        not null, -- those that the text names
+    obstacle           text,
+    state              text        not null,
+    order_id           uuid,
+    matched_by         text,
+    customer_id        uuid,                 -- whose name the row probably has
+    entry_id           uuid,                 -- the order's entry of money
+    uploaded_by        text        not null,
+    uploaded_at        timestamptz not null,
+    only_uploader      uuid,
+    decided_by         text,
+    decided_at         timestamptz,
     -- A second text of the same transfer, and the parts of a split one (ADR 120).
-    second_text    text,
+    second_text        text,
     second_uploaded_by text,
-    first_part_id  uuid,
-    whole_amount   bigint,
+    first_part_id      uuid,
+    whole_amount       bigint,
     constraint bank_transfer_has_one_entry unique (entry_id),
     constraint bank_transfer_is_recorded_with_its_entry
         check ((state = 'RECORDED') = (entry_id is not null)),
