@@ -67,6 +67,22 @@ jobs:
           include-hidden-files: true
           retention-days: 7
 
+  # Compares the API, messages, settings and migrations with the previous release, which it reads from the history.
+  compatibility:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: .ci/full compatibility
+
   # Looks up the dependencies in the OSV database of vulnerabilities, and checks the manifests against the operators'
   # definitions. A release waits for this, too.
   dependencies-and-operators:

@@ -9,7 +9,7 @@ permissions:
   contents: read
 
 jobs:
-  # Each part gets a machine of its own. The workflow "ci" runs the part "operators".
+  # Each part gets a machine of its own. The workflow "ci" runs the parts "compatibility" and "operators".
   full:
     strategy:
       fail-fast: false

@@ -22,7 +22,7 @@ jobs:
       - name: The tag names the version of the sources
         run: test "$GITHUB_REF_NAME" = "v$(tools/version)"
 
-  # ghcr.io/<owner>/<module>:1.2.3-amd64 and -arm64 of the tag v1.2.3, with signed statements of what each was built from
+  # ghcr.io/<owner>/<module>:2.1.0-amd64 and -arm64 of the tag v2.1.0, with signed statements of what each was built from
   # and what its jar is made of: gh attestation verify oci://<image> --owner <owner>
   # Each image is built on its own processor, because its start cache is recorded by running it.
   publish:
@@ -97,7 +97,7 @@ jobs:
           push-to-registry: true
           create-storage-record: false
 
-  # Joins the two images of each module under the tag 1.2.3, from which Docker and Kubernetes pull the one that fits.
+  # Joins the two images of each module under the tag 2.1.0, from which Docker and Kubernetes pull the one that fits.
   index:
     needs: publish
     runs-on: ubuntu-24.04

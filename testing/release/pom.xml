@@ -10,7 +10,7 @@
 
   <artifactId>release</artifactId>
   <name>release</name>
-  <description>The checks of a release: its version, its compatibility with earlier ones, its licences and its promises</description>
+  <description>The checks of a release: its version, its compatibility with the previous one, its licences and its promises</description>
 
   <properties>
     <!-- This module has tests only. -->

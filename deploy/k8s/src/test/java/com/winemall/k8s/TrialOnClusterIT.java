@@ -51,7 +51,9 @@ class TrialOnClusterIT {
 
     @Test
     void the_previous_release_is_upgraded_and_rolled_back_while_it_sells() throws IOException {
-        assumeTrue(Files.exists(PREVIOUS), "Run testing/release/build-previous first");
+        assumeTrue(
+                Files.exists(PREVIOUS.resolve("built")),
+                "Run testing/release/build-previous first");
         var previous = version(PREVIOUS);
         var present = version(Project.ROOT);
         var install = block("--set trial=true").replace("trial=true", "trial=true" + REPLICAS);

@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 
 /// The settings of all services, from `known-settings.txt`, and the variables of our scripts and
 /// compose files, from `script-variables.txt`. Each service has the whole list, because all
-/// services may share one environment (ADR 59). `retired-settings.txt` has the settings that only
-/// earlier versions read.
+/// services may share one environment (ADR 59).
 public final class KnownSettings {
 
     private static final String PREFIX = "WINEMALL_";
@@ -31,18 +30,11 @@ public final class KnownSettings {
 
     private final List<KnownSetting> settings =
             lines("known-settings.txt").map(KnownSetting::parse).toList();
-    private final List<KnownSetting> retired =
-            lines("retired-settings.txt").map(KnownSetting::parse).toList();
     private final List<String> scriptVariables = lines("script-variables.txt").toList();
     private final List<Pattern> patterns = settings.stream().map(KnownSetting::variables).toList();
 
     public List<KnownSetting> all() {
         return settings;
-    }
-
-    /// Returns the settings of earlier versions that have no effect any more.
-    public List<KnownSetting> retired() {
-        return retired;
     }
 
     /// Returns whether a service or one of our scripts reads this environment variable.
@@ -51,8 +43,7 @@ public final class KnownSettings {
                 || patterns.stream().anyMatch(pattern -> pattern.matcher(variable).matches());
     }
 
-    /// Validates environment variable names. Names that do not begin with `WINEMALL_` are ignored,
-    /// and so are those of retired settings.
+    /// Validates environment variable names. Names that do not begin with `WINEMALL_` are ignored.
     ///
     /// @throws InvalidSettingException if a variable is unknown; the message suggests the closest
     ///   match
@@ -61,7 +52,6 @@ public final class KnownSettings {
                 variables.stream()
                         .filter(name -> name.startsWith(PREFIX))
                         .filter(name -> !knows(name) && !isFromKubernetes(name, variables))
-                        .filter(name -> !isRetired(name))
                         .sorted()
                         .map(name ->
                                 name + " is not a setting. Did you mean " + nearest(name) + "?")
@@ -72,11 +62,6 @@ public final class KnownSettings {
                     "Correct or remove these environment variables. docs/settings.md explains"
                             + " their names");
         }
-    }
-
-    private boolean isRetired(String variable) {
-        return retired.stream()
-                .anyMatch(setting -> setting.variables().matcher(variable).matches());
     }
 
     /// Unless a pod has `enableServiceLinks: false`, a Service such as `winemall-kafka-bootstrap`

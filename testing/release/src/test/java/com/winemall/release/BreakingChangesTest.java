@@ -11,11 +11,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Plants changes in the document of version 1.0.0. Each row has a JSON pointer, where `#` stands
-/// for the schemas, and the new value. An empty value removes the element.
+/// Plants changes in a sample API. Each row has a JSON pointer, where `#` stands for the schemas,
+/// and the new value. An empty value removes the element.
 class BreakingChangesTest {
 
-    private static final JsonNode RELEASED = Project.yaml(Path.of("kept/1.0.0/openapi.yaml"));
+    private static final JsonNode RELEASED =
+            Project.yaml(Path.of("src/test/resources/sample-openapi.yaml"));
 
     @ParameterizedTest
     @CsvSource(

@@ -1,87 +1,99 @@
 package com.winemall.release;
 
 import static com.winemall.release.Project.ROOT;
+import static com.winemall.release.Project.VERSION;
 import static com.winemall.release.Project.find;
 import static com.winemall.release.Project.read;
 import static com.winemall.release.Project.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Compares the sources with what the script `freeze` has kept of each release. `CHANGELOG.md` says
-/// what stays compatible.
+/// Compares the HTTP API, the settings and the migrations with those of the previous release.
+/// `.ci/full compatibility` exports that release from Git and runs this test.
+@Tag("nightly")
+@Tag("compatibility")
 class CompatibilityTest {
 
-    private static final Path KEPT = Path.of("kept");
+    private static final Path PREVIOUS = ROOT.resolve("target/previous-release");
+    private static final String OPENAPI = "docs/openapi.yaml";
+    private static final String UNLESS_UNRELEASED =
+            " If this major version has no release yet and the change is intended, commit it and"
+                    + " put that commit's hash in testing/release/previous-release.";
 
-    static List<Path> releases() {
-        return Project.files(KEPT).map(file -> file.subpath(0, 2)).distinct().toList();
+    @BeforeAll
+    static void require_the_previous_release() {
+        assertThat(PREVIOUS.resolve("exported")).as("Run .ci/full compatibility").exists();
     }
 
     @Test
-    void each_release_of_the_changelog_is_kept() {
-        var released = find("(?m)^## ([\\d.]+)$", read("CHANGELOG.md"));
+    void the_named_commit_is_the_latest_release_of_this_major_version() {
+        var major = VERSION.substring(0, VERSION.indexOf('.') + 1);
+        var latest =
+                find("(?m)^## ([\\d.]+)$", read("CHANGELOG.md")).stream()
+                        .filter(version -> version.startsWith(major) && !version.equals(VERSION))
+                        .limit(1)
+                        .toList();
 
-        assertThat(releases())
-                .as("run testing/release/freeze")
-                .containsExactlyInAnyOrderElementsOf(released.stream().map(KEPT::resolve).toList());
+        assertThat(latest)
+                .as("Put the commit of this release in testing/release/previous-release.")
+                .isSubsetOf(
+                        find("(?m)^  <version>(.+)</version>", read(PREVIOUS.resolve("pom.xml"))));
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void its_clients_and_its_receivers_of_webhooks_keep_working(Path release) {
-        var released = yaml(release.resolve("openapi.yaml"));
-        var current = yaml(ROOT.resolve("docs/openapi.yaml"));
+    @Test
+    void api_clients_and_webhook_receivers_keep_working() {
+        var changes =
+                BreakingChanges.between(
+                        yaml(PREVIOUS.resolve(OPENAPI)), yaml(ROOT.resolve(OPENAPI)));
 
-        assertThat(BreakingChanges.between(released, current)).isEmpty();
+        assertThat(changes)
+                .as("Undo these breaking changes of the HTTP API." + UNLESS_UNRELEASED)
+                .isEmpty();
     }
 
-    /// A variable that is no longer known would stop the start of each shop that sets it. A retired
-    /// one causes only a warning.
-    @ParameterizedTest
-    @MethodSource("releases")
-    void its_settings_are_still_known(Path release) {
-        var lists =
-                read("libs/settings/src/main/resources/known-settings.txt")
-                        + read("libs/settings/src/main/resources/retired-settings.txt")
-                        + read("libs/settings/src/main/resources/script-variables.txt");
+    /// An unknown variable would stop the start of each shop that sets it.
+    @Test
+    void settings_keep_their_names() {
+        var present = settingsOf(ROOT);
 
-        assertThat(read(release.resolve("settings.txt")).lines())
+        assertThat(settingsOf(PREVIOUS))
                 .isNotEmpty()
-                .isSubsetOf(find("(?m)^(\\w\\S+)", lists));
+                .filteredOn(setting -> !present.contains(setting))
+                .as("Restore these settings." + UNLESS_UNRELEASED)
+                .isEmpty();
     }
 
     /// A service refuses a database whose migrations have other checksums than its own.
-    @ParameterizedTest
-    @MethodSource("releases")
-    void its_migrations_and_its_messages_are_unchanged(Path release)
-            throws IOException, NoSuchAlgorithmException {
-        var lines = Files.readAllLines(release.resolve("files.sha256"));
+    @Test
+    void released_migrations_are_unchanged() {
+        var released =
+                Project.files(PREVIOUS)
+                        .map(file -> PREVIOUS.relativize(file).toString())
+                        .filter(file -> file.matches(".+/src/main/resources/db/.+\\.sql"))
+                        .toList();
 
-        List<String> changed = new ArrayList<>();
-        for (var line : lines) {
-            var checksumAndFile = line.split(" +", 2);
-            if (!checksumOf(checksumAndFile[1]).equals(checksumAndFile[0])) {
-                changed.add(checksumAndFile[1]);
-            }
-        }
-
-        assertThat(lines).isNotEmpty();
-        assertThat(changed).as("released files; restore them, and add a new file").isEmpty();
+        assertThat(released)
+                .isNotEmpty()
+                .filteredOn(file -> !isUnchanged(file))
+                .as("Restore these migrations, and add a new one instead." + UNLESS_UNRELEASED)
+                .isEmpty();
     }
 
-    private static String checksumOf(String file) throws IOException, NoSuchAlgorithmException {
-        var content = Files.readAllBytes(ROOT.resolve(file));
-        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+    private static List<String> settingsOf(Path project) {
+        var resources = project.resolve("libs/settings/src/main/resources");
+        return find(
+                "(?m)^(\\w\\S+)",
+                read(resources.resolve("known-settings.txt"))
+                        + read(resources.resolve("script-variables.txt")));
+    }
+
+    private static boolean isUnchanged(String file) {
+        return Files.exists(ROOT.resolve(file)) && read(file).equals(read(PREVIOUS.resolve(file)));
     }
 }

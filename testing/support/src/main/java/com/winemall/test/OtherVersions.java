@@ -13,20 +13,44 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Sends messages as other versions of the neighbouring services do during a rolling update: those
-/// of version 1 unchanged, and with fields that a later version may add.
+/// Sends messages as other versions of the neighbouring services do during a rolling upgrade:
+/// golden files unchanged, and with fields that a later version may add.
 public final class OtherVersions {
 
-    private static final Path VERSION_1 = Path.of("../libs/contracts/src/test/resources/version-1");
+    private static final Path GOLDEN = Path.of("../libs/contracts/src/test/resources/golden");
     private static final String TYPE_OF_A_LATER_VERSION = "SaidByALaterVersion";
 
-    /// Ids in the frozen messages, replaced by a new id in each message.
+    /// The golden files that are sent. The consumers' tests create what these refer to.
+    private static final List<String> SAMPLES =
+            """
+            RedeemCoupon ReturnCoupon CouponAssigned CouponQueued
+            CouponRedeemed CouponRejected CouponReturned
+            StockAwaited StockCommitted StockLost StockRejected StockRejected.released-before
+            StockReleased StockReserved StockReturned
+            OrderPlaced OrderPlaced.bare PaymentAuthorized PaymentTimedOut OrderPaid OrderShipped
+            OrderDelivered OrderRefunded OrderCancelRequested OrderCancelRequested.bare
+            OrderAwaitingStock OrderCompleted OrderCompleted.bare OrderStockCommitted
+            OrderCanceled OrderCanceled.bare OrderCanceled.product-not-found
+            AllotStock AllotStock.bare AllotStock.item EarmarkStock.item ReturnAllotment
+            StockAllotted AllotmentRejected AllotmentReturned
+            ReserveStock ReserveStock.bare CommitStock ReleaseStock ReleaseStock.item ReturnStock
+            AdResumptionRequested AdSuspensionRequested StockDepleted StockReplenished
+            RequestReplenishment ReplenishmentFailed ReplenishmentFailed.bare
+            CustomerRegistered CustomerChanged CustomerBecameVip CustomerLeft
+            """
+                    .lines()
+                    .flatMap(line -> Stream.of(line.split(" ")))
+                    .map(name -> name + ".json")
+                    .toList();
+
+    /// Ids in the golden files, replaced by a new id in each message.
     private static final List<String> SUBJECTS =
             List.of(
                     "0199a0b0-0000-7000-8000-000000000001",
@@ -38,8 +62,8 @@ public final class OtherVersions {
 
     private OtherVersions() {}
 
-    /// Sends every message type of version 1, unchanged and with unknown fields, and one message of
-    /// an unknown type. Waits until the consumer has handled them.
+    /// Sends the topic's samples, unchanged and with unknown fields, and one message of an unknown
+    /// type. Waits until the consumer has handled them.
     ///
     /// @param group the consumer group
     /// @param before a hook called with each message's type and ID, to create what it refers to
@@ -50,7 +74,7 @@ public final class OtherVersions {
         try (var deadLetters = TestTopic.openDeadLetters(topic, consumer);
                 var sent = TestTopic.open(topic)) {
             List<RecordMetadata> records = new ArrayList<>();
-            for (var file : frozen(topic)) {
+            for (var file : samples(topic)) {
                 var type = file.getFileName().toString().replaceAll("\\..*", "");
                 var subject = UUID.randomUUID();
                 before.accept(type, subject);
@@ -79,9 +103,11 @@ public final class OtherVersions {
         }
     }
 
-    private static List<Path> frozen(Topic<?> topic) {
-        try (var files = Files.list(VERSION_1.resolve(topic.name()))) {
-            return files.sorted().toList();
+    private static List<Path> samples(Topic<?> topic) {
+        try (var files = Files.list(GOLDEN.resolve(topic.name()))) {
+            return files.filter(file -> SAMPLES.contains(file.getFileName().toString()))
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -90,8 +116,8 @@ public final class OtherVersions {
     private static String about(UUID subject, Path file) {
         try {
             var text = Files.readString(file);
-            for (var frozen : SUBJECTS) {
-                text = text.replace(frozen, subject.toString());
+            for (var id : SUBJECTS) {
+                text = text.replace(id, subject.toString());
             }
             return text;
         } catch (IOException e) {

@@ -169,7 +169,7 @@ class ComposeFilesTest {
 
     @Test
     void the_shop_runs_the_image_that_the_release_workflow_publishes() throws IOException {
-        append(List.of("WINEMALL_TAG=1.1.0"));
+        append(List.of("WINEMALL_TAG=2.1.0"));
         var workflow =
                 Files.readString(ComposedMall.project().resolve(".github/workflows/release.yaml"));
 
@@ -177,7 +177,7 @@ class ComposeFilesTest {
 
         assertThat(workflow)
                 .contains("WINEMALL_REPOSITORY=$(deploy/images/repository)", "- all-in-one");
-        assertThat(image).isEqualTo(script("../images/repository") + "/all-in-one:1.1.0");
+        assertThat(image).isEqualTo(script("../images/repository") + "/all-in-one:2.1.0");
     }
 
     @ParameterizedTest

@@ -87,7 +87,7 @@ class InstallationIT {
         merchant.awaitStock(wine, BOTTLES - 2);
         assertShopRuns(present);
 
-        assertNewerDataBlocksRollback(merchant, previous);
+        assertNewerDataBlocksRollback(previous);
         server.run(guide.restore(backup));
 
         assertShopRuns(previous);
@@ -165,20 +165,23 @@ class InstallationIT {
         return server.getByHttps("/api/invoices/" + id + "/pdf", merchant.token());
     }
 
-    /// The data must be new in this version, so it changes with each release.
-    private void assertNewerDataBlocksRollback(Merchant merchant, String previous)
-            throws IOException {
-        var text = Map.of("en", "About", "fr", "À propos", "ko", "소개");
-        var page = Map.of("slug", "about", "title", text, "text", text);
-        merchant.save("content", Map.of("pages", List.of(page)));
+    /// Plants a version guard, because not every release has one. Its query always finds a row.
+    private void assertNewerDataBlocksRollback(String previous) throws IOException {
+        server.run(
+                """
+                docker compose -f small.yaml exec --no-TTY postgres psql --username=postgres --dbname=orders \
+                  --command="insert into version_guard (migration, description, query)
+                    values ('V1000__planted.sql', 'planted data', 'select')"
+                """);
 
-        var output = server.run("! " + inline("./update " + previous) + " 2>&1");
+        var rollback = inline("./update VERSION").replace("VERSION", previous);
+        var output = server.run("! " + rollback + " 2>&1");
 
         assertThat(output)
                 .containsSubsequence(
                         "Version " + previous + " has not started",
                         "The database has data of a newer version",
-                        "content pages");
+                        "planted data");
         assertThat(inspect("shop", "{{.State.Status}}")).containsExactly("exited");
     }
 
