@@ -10,10 +10,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import java.io.File;
-import java.lang.annotation.ElementType;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
-import java.lang.annotation.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,13 +57,6 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
     private static final Pattern REFUSALS =
             Pattern.compile("Failed to load resource: (net::|.* status of (4\\d\\d|503)).*");
 
-    /// The browser may report errors with this text during a test.
-    @Target(ElementType.METHOD)
-    @Retention(RetentionPolicy.RUNTIME)
-    public @interface ExpectedError {
-        String value();
-    }
-
     /// Gives the page a virtual authenticator for passkeys, whose user agrees to everything at
     /// once.
     public static void addAuthenticator(Page page) {
@@ -105,10 +94,6 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
         var tab = context.getStore(HERE).remove(Tab.class, Tab.class);
         if (tab != null) {
             tab.page().context().close();
-            var expected = context.getRequiredTestMethod().getAnnotation(ExpectedError.class);
-            if (expected != null) {
-                tab.complaints().removeIf(it -> it.contains(expected.value()));
-            }
             assertThat(tab.complaints()).isEmpty();
         }
     }

@@ -315,7 +315,7 @@ final class UnfinishedWork {
     }
 
     /// A customer adds a passkey, and waits on the page of a release that opens after the update.
-    /// Until the payment, the page has the wording of the previous release.
+    /// Until the payment, the labels are those of the previous release.
     Rest openPageWithPasskey(Page page) {
         var member = CustomerFactory.withLogins(1, 0, shop.admin()).getFirst();
         var tomorrow = Instant.now().plus(Duration.ofDays(1));
@@ -326,7 +326,7 @@ final class UnfinishedWork {
         page.navigate(SHOP_URL + "/login?then=/account");
         page.getByLabel("Email address").fill(member.email());
         page.getByLabel("Password").fill(member.password());
-        click(page, "Sign in");
+        click(page, "Log in");
         page.getByText("Add a passkey").click();
         page.getByLabel("Device").fill("Laptop");
         page.locator("details[open]").getByLabel("Current password").fill(member.password());
@@ -337,7 +337,7 @@ final class UnfinishedWork {
         return () -> {
             shop.post("/api/events/" + release + "/open", Map.of()).expect(200);
             click(page, "Order one bottle");
-            assertHeading(page, "You came 1st. One bottle is set aside for you");
+            assertHeading(page, "You came 1st. One bottle is reserved for you");
             assertThat(page.evaluate("window.isOfPreviousVersion")).isEqualTo(true);
             page.getByLabel("old enough to buy alcohol").check();
             click(page, "Pay 39,000 won");
