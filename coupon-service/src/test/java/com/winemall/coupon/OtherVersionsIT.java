@@ -22,7 +22,7 @@ class OtherVersionsIT {
                             Topics.COUPON_COMMANDS, "coupon-service.redemption", (_, _) -> {});
 
             assertThat(refused).isEmpty();
-            // The coupon of the version 1 samples does not exist, which is a regular reply.
+            // The coupon of the samples does not exist, which is a regular reply.
             replies.await(2, CouponRejected.class::isInstance);
             replies.await(2, CouponReturned.class::isInstance);
         }

@@ -62,7 +62,7 @@ class OtherVersionsIT {
     /// come before the newest sale of another test.
     @AfterEach
     void delete_orders_and_sales() {
-        jdbc.sql("delete from sale where name = 'of version 1'").update();
+        jdbc.sql("delete from sale where name = 'of another version'").update();
         jdbc.sql(
                         """
                         delete from customer_order
@@ -96,7 +96,7 @@ class OtherVersionsIT {
                             id, offer_id, name, product_id, quantity, per_customer, waiting_line, starts_at,
                             opens_at, ends_at, status, requests, created_at, due_at)
                         values (
-                            :id, :id, 'of version 1', :id, 500, 1, false, :now + interval '1 hour',
+                            :id, :id, 'of another version', :id, 500, 1, false, :now + interval '1 hour',
                             :now + interval '1 hour', :now + interval '2 hours', 'SCHEDULED', 0, :now, :now + interval '1 hour')
 
                         """)

@@ -39,7 +39,7 @@ class OtherVersionsIT {
                             Topics.PRODUCT_COMMANDS, "product-service.stock", (_, _) -> {});
 
             assertThat(refused).isEmpty();
-            // The product of the version 1 samples does not exist, which is a regular reply.
+            // The product of the samples does not exist, which is a regular reply.
             replies.await(2, StockRejected.class::isInstance);
         }
     }

@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/// An order for one bottle each of several wines, and the messages that it causes, as JSON.
+/// An order for one bottle each of several wines, and the messages that it causes. They are written
+/// as JSON in the format of version 1.1.0, which all later versions read.
 record SampleOrder(UUID id, UUID customer, List<UUID> wines) {
 
     static final long PRICE = 39_000;

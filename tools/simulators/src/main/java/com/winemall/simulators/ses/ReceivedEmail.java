@@ -19,4 +19,10 @@ record ReceivedEmail(
         Map<String, String> headers,
         Map<String, String> tags,
         List<Attachment> attachments,
-        Instant at) {}
+        Instant at) {
+
+    /// Emails that an earlier version has stored have no list of attachments.
+    ReceivedEmail {
+        attachments = attachments == null ? List.of() : attachments;
+    }
+}
