@@ -117,8 +117,7 @@ function Fields({ known: { address, note }, rules, recipient, onInput, forPlace 
   const [isAbroad, setAbroad] = useState(country !== shop.country);
   const [typedCode, setTypedCode] = useState(address?.postalCode ?? "");
   const hasCode = !rules?.withoutPostalCode.includes(country);
-  // During a rolling update, the previous version may respond without this list.
-  const needsCode = hasCode && !rules?.optionalPostalCode?.includes(country);
+  const needsCode = hasCode && !rules?.optionalPostalCode.includes(country);
   const code = hasCode ? typedCode.trim() : "";
   // The first line of a Korean address begins with its town.
   const hasTown = country !== "KR" || (address?.country === "KR" && !!address.town);

@@ -5,13 +5,9 @@ import { Markdown } from "../common/Markdown";
 import { Table } from "./Board";
 import { text } from "./text";
 
-/** Keeps links from deployed alert rules working after a heading is renamed. */
-const LEGACY_ANCHOR = /^<a id="[^"]+"><\/a>$/gm;
-
 /** The runbook's sections, by heading anchor. */
 const SECTIONS = new Map(
   runbook
-    .replace(LEGACY_ANCHOR, "")
     .split(/^## /m)
     .slice(1)
     .map((section) => {

@@ -32,10 +32,9 @@ export function Ended({ order, entries, refunds }: Props) {
   const isInBasket = basket.use().some((it) => it.wine.id === line?.productId);
   const codes = entries.map(({ code }) => code);
   // A refund in any state other than REFUNDED has a notice of its own, and so has money that staff
-  // have recorded. The entries of an order-orchestrator of version 1.0.0 have no code.
+  // have recorded.
   const isPlain =
-    codes.every((code) => code && code !== "MONEY_RECEIVED") &&
-    refunds.every(({ state }) => state === "REFUNDED");
+    !codes.includes("MONEY_RECEIVED") && refunds.every(({ state }) => state === "REFUNDED");
   return (
     <StatusPanel title={title} settled>
       <p>

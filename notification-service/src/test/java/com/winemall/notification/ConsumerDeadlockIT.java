@@ -90,18 +90,6 @@ class ConsumerDeadlockIT {
     }
 
     @Test
-    void a_poll_waits_for_the_lock_of_version_1_1_0() {
-        interleave(
-                () ->
-                        jdbc.sql("select pg_advisory_xact_lock(hashtext('mails of ORDERS'))")
-                                .query(_ -> {}),
-                () -> poll("mail", completed(older)),
-                () -> poll("orders", new PaymentAuthorized(older, 4, now)));
-
-        assertThat(statusesOf("PAYMENT_REMINDER")).containsExactly("WITHDRAWN");
-    }
-
-    @Test
     void the_deletion_of_an_account_waits_for_the_events_of_its_orders() {
         transaction.executeWithoutResult(_ -> poll("mail", completed(older), completed(newer)));
 

@@ -214,8 +214,7 @@ class CatalogueIT {
     }
 
     @Test
-    void photos_of_an_older_version_get_smaller_sizes_even_behind_an_unreadable_one()
-            throws IOException {
+    void a_photo_gets_smaller_sizes_even_behind_an_unreadable_one() throws IOException {
         var wine = wines.add(Map.of("country", country));
         jdbc.sql(
                         """

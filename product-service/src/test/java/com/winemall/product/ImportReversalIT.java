@@ -167,21 +167,6 @@ class ImportReversalIT {
     }
 
     @Test
-    void an_import_of_the_first_release_is_undone_for_the_wines_that_were_not_edited() {
-        var ordered = wines.add(10);
-        var edited = wines.add(10);
-        var id = imported("", "id,price\n%s,4500\n%s,4500".formatted(ordered, edited));
-        jdbc.sql("update product_import_wine set stored_cells = null where import_id = ?::uuid")
-                .param(id)
-                .update();
-        order(ordered);
-        wines.change(edited, Map.of("price", 5_000)).expectStatus().isOk();
-
-        assertThat(undo(id)).isEqualTo("1 undone, 1 kept");
-        assertThat(List.of(price(ordered), price(edited))).containsExactly(45_000L, 5_000L);
-    }
-
-    @Test
     void wines_that_were_used_or_edited_stay_and_are_listed_with_the_reason() {
         var id = imported("", list(7, 9_000));
         var added = added();

@@ -58,9 +58,6 @@ class CouponRepairController implements CouponRepairApi {
 
     private boolean redeemDiscountCode(UUID id, LostRedemption body, boolean preview) {
         var customer = body.customerId();
-        if (customer == null) {
-            return false;
-        }
         var usage =
                 discountCodes.lock(List.of(body.couponCode()), Set.of(customer)).stream()
                         .findFirst()

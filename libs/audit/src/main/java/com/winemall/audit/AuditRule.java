@@ -17,7 +17,6 @@ import static com.winemall.audit.SubjectKind.SALE;
 import static com.winemall.audit.SubjectKind.SERVICE;
 import static com.winemall.audit.SubjectKind.WINE;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.Messages;
 import java.time.Duration;
@@ -128,18 +127,7 @@ public enum AuditRule {
     PRODUCT_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
     ORDER_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
     COUPON_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
-    NOTIFICATION_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
-
-    /// A placeholder for each rule that was removed, but that the services of version 1.0.0 still
-    /// report. order-orchestrator drops these checks. A constraint refuses the rows that they look
-    /// for.
-    @JsonAlias({
-        "HELD_WITHIN_ON_HAND",
-        "COUPON_HAS_ONE_ORDER",
-        "ONE_COUPON_PER_CUSTOMER",
-        "DELETED_ACCOUNT_HAS_NO_ADDRESS"
-    })
-    REMOVED_RULE(SERVICE, NO_HOLD, 0);
+    NOTIFICATION_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0);
 
     private static final Messages TEXTS = Messages.named("audit-rules");
 

@@ -131,7 +131,6 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// settings.
     ///
     /// @param code the pick-up code; null for a transfer, as are the store details
-    /// @param lines the order lines; null in emails stored by version 1.0.0
     record PaymentInstructions(
             OrderId orderId,
             boolean byTransfer,
@@ -141,7 +140,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             @Nullable LocalizedText storeName,
             @Nullable LocalizedText storeAddress,
             @Nullable LocalizedText storeHours,
-            @Nullable List<Line> lines)
+            List<Line> lines)
             implements OrderMail, RequestToPay {
 
         @Override
@@ -188,7 +187,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     ///
     /// @param code the pick-up code; absent for a transfer
     /// @param amount the balance to transfer, kept current by `OrderReminderRepository`; null for
-    ///   payment at pick-up and in emails stored by version 1.0.0
+    ///   payment at pick-up
     record OfflinePaymentReminder(
             OrderId orderId,
             boolean byTransfer,

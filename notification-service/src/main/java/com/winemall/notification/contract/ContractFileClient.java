@@ -169,8 +169,8 @@ class ContractFileClient implements AttachmentClient {
 
         record Found(Attachment file) implements Result {}
 
-        /// The file was lost with the database, or version 1.1.0 was asked for terms from a file.
-        /// The confirmation does not wait, because it is also required by law.
+        /// The file was lost with the database. The confirmation does not wait, because it is also
+        /// required by law.
         record NotFound() implements Result {}
 
         record Unavailable(String cause) implements Result {}

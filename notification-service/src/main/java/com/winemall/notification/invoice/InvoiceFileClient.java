@@ -60,7 +60,6 @@ class InvoiceFileClient implements AttachmentClient {
         return List.of(new Attachment(name, MediaType.APPLICATION_PDF_VALUE, pdf, null));
     }
 
-    /// Even a 404 is not final, because an instance of version 1.0.0 may have answered.
     private byte[] fetch(UUID id) throws UnavailableException {
         awaitPermit();
         try {

@@ -56,8 +56,7 @@ public class MailLockRepository {
     }
 
     /// Locks the emails of these orders until the current transaction ends, using lock striping
-    /// (ADR 116). Call it once per transaction. The shared lock of the group keeps out [#lockAll]
-    /// and version 1.1.0.
+    /// (ADR 116). Call it once per transaction. The shared lock of the group keeps out [#lockAll].
     public void lockOrders(Stream<OrderId> orders) {
         jdbc.sql(
                         """

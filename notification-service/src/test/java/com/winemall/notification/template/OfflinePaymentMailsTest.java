@@ -46,8 +46,8 @@ class OfflinePaymentMailsTest {
     void the_mails_about_a_transfer_name_the_account_and_the_deadline_in_each_language() {
         var instructions =
                 new OrderMail.PaymentInstructions(
-                        ORDER, true, TOTAL, DUE, null, null, null, null, null);
-        var reminder = new OrderMail.OfflinePaymentReminder(ORDER, true, DUE, null, null);
+                        ORDER, true, TOTAL, DUE, null, null, null, null, List.of());
+        var reminder = new OrderMail.OfflinePaymentReminder(ORDER, true, DUE, null, TOTAL);
 
         for (var language : Languages.all()) {
             assertThat(WRITER.preview(instructions, language).text())

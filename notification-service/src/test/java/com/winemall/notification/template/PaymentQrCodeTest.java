@@ -67,7 +67,7 @@ class PaymentQrCodeTest {
     void the_instructions_show_the_reference_and_the_code_in_each_language() throws Exception {
         var instructions =
                 new OrderMail.PaymentInstructions(
-                        ORDER, true, TOTAL, DUE, null, null, null, null, null);
+                        ORDER, true, TOTAL, DUE, null, null, null, null, List.of());
 
         for (var language : Languages.all()) {
             var email = write(instructions, language);
@@ -112,7 +112,7 @@ class PaymentQrCodeTest {
     void a_mail_that_asks_for_no_amount_by_transfer_has_no_code() {
         var mails =
                 List.of(
-                        reminder(null),
+                        new OrderMail.OfflinePaymentReminder(ORDER, false, DUE, "012345", null),
                         new OrderMail.PaymentRequestRevised(
                                 ORDER, PaymentMethod.AT_PICKUP, TOTAL, DUE, "012345", null),
                         new OrderMail.PaymentRequestRevised(

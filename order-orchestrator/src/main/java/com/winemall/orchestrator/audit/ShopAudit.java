@@ -123,7 +123,6 @@ class ShopAudit {
             }
             steps.stepDone();
         }
-        checks.removeIf(check -> check.ruleId() == AuditRule.REMOVED_RULE);
         var filter =
                 switch (scope) {
                     case AuditScope.Everything _ -> new FactFilter.All(pageSize);

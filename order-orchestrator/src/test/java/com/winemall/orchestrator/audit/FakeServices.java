@@ -118,11 +118,6 @@ final class FakeServices implements AutoCloseable {
         checks.put("/" + service, List.of(check));
     }
 
-    /// Reports a rule as holding, by an id that this version need not know.
-    void reports(String service, String ruleId) {
-        checks.put("/" + service, List.of(Map.of("ruleId", ruleId, "holds", true, "detail", "")));
-    }
-
     void says(AuditTiming answer) {
         timing = answer;
     }

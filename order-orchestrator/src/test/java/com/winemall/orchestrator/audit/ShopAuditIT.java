@@ -392,15 +392,6 @@ class ShopAuditIT {
     }
 
     @Test
-    void a_removed_rule_that_an_older_service_reports_is_left_out() {
-        services.reports("coupons", "COUPON_HAS_ONE_ORDER");
-
-        assertThat(audit(5_000))
-                .extracting(Check::ruleId)
-                .doesNotContain(AuditRule.REMOVED_RULE, AuditRule.COUPON_SERVICE_ANSWERS);
-    }
-
-    @Test
     void a_service_that_does_not_answer_fails_only_the_checks_that_need_it() {
         var order = ended();
         services.knows(orderIs(order, "STOCK_OUT"));

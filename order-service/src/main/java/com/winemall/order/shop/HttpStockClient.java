@@ -7,7 +7,6 @@ import com.winemall.starter.clients.api.StockLookupApi;
 import com.winemall.starter.clients.api.StockLookupApi.UnclaimedUnits;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -34,7 +33,7 @@ class HttpStockClient implements StockClient {
 
     @Override
     public Map<ProductId, Integer> forSale(Collection<ProductId> wines) {
-        return lookUp(wines, it -> Objects.requireNonNullElse(it.available(), 0));
+        return lookUp(wines, UnclaimedUnits::available);
     }
 
     private Map<ProductId, Integer> lookUp(

@@ -301,8 +301,8 @@ class DataLossGateIT {
             throws Exception {
         var heartbeat =
                 """
-                {"database":"%1$s","rewound":%2$s,"lastRewindAt":%3$s,
-                 "mark":{"instance":"%1$s","writer":"TIMER","number":1,"at":"2026-03-05T04:00:00Z"}}
+                {"database":"%1$s","hasOpenLoss":%2$s,"lastLossAt":%3$s,
+                 "heartbeat":{"instance":"%1$s","writer":"TIMER","number":1,"at":"2026-03-05T04:00:00Z"}}
                 """
                         .formatted(
                                 UUID.randomUUID(),

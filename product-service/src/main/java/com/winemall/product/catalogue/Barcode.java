@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads the forms in which people, files and scanners give the barcode of a wine. It is meant to
-/// be a [Gtin], but an import or version 1.0.0 may have stored one with a wrong check digit, by
-/// which its wine is still found.
+/// be a [Gtin], but an import may have stored one with a wrong check digit, by which its wine is
+/// still found.
 public final class Barcode {
 
     public static final String RULE = "must have 8, 12, 13 or 14 digits";

@@ -189,10 +189,7 @@ class ImportController {
         return idempotency.once(
                 caller,
                 request,
-                // A key that was used with version 1.0.0 has to find the same request.
-                guided
-                        ? List.of(choice, options, answers, asDrafts, file, true)
-                        : List.of(choice, options, answers, asDrafts, file),
+                List.of(choice, options, answers, asDrafts, file, guided),
                 () -> {
                     var job = importing.start(list, asDrafts);
                     lists.remember(list);

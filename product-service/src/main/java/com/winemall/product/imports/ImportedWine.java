@@ -21,7 +21,7 @@ import org.springframework.util.DigestUtils;
 /// @param formerCells the earlier text of each cell that the import has changed; null for a new
 ///   wine
 /// @param storedCells the changed cells plus the size and price, as the import left them; null for
-///   a new wine and for rows stored by version 1.0.0
+///   a new wine
 /// @param fingerprint the hash of the wine's cells after the import. Unlike the time of the last
 ///   change, it matches again when a later import has been undone
 record ImportedWine(
@@ -67,14 +67,12 @@ record ImportedWine(
     /// Returns the former text of the cells that have not been changed since the import.
     Map<String, String> restorable(NewProduct now) {
         var former = notUndone(now);
-        if (storedCells == null) {
-            return isEdited(now) ? Map.of() : former;
-        }
+        var stored = Objects.requireNonNull(storedCells);
         var cells = ProductSheet.cells(now);
         return without(
                 former,
-                storedCells.keySet().stream()
-                        .filter(it -> !cells.getOrDefault(it, "").equals(storedCells.get(it)))
+                stored.keySet().stream()
+                        .filter(it -> !cells.getOrDefault(it, "").equals(stored.get(it)))
                         .filter(it ->
                                 !cells.getOrDefault(it, "")
                                         .equals(Objects.requireNonNull(formerCells).get(it)))

@@ -13,8 +13,7 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.context.DynamicPropertyRegistrar;
 
-/// Serves order-service's lookup of running sales. It returns 404 for any other customer, as
-/// version 1.1.0 does for all.
+/// Serves order-service's lookup of running sales. It returns 404 for any other customer.
 public final class FakeOrderService implements AutoCloseable {
 
     private final Map<String, String> bodiesByPath = new ConcurrentHashMap<>();

@@ -4,7 +4,6 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.clients.ReadTimeout;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -27,6 +26,5 @@ public interface CouponRepairApi {
             @PathVariable UUID id, @RequestBody LostRedemption body, @RequestParam boolean preview);
 
     /// @param discount the discount in minor units
-    /// @param customerId the buyer, which version 1.1.0 does not send
-    record LostRedemption(CouponCode couponCode, long discount, @Nullable CustomerId customerId) {}
+    record LostRedemption(CouponCode couponCode, long discount, CustomerId customerId) {}
 }

@@ -19,8 +19,8 @@ public final class WineListLayout {
 
     public static final ImportLayout LAYOUT = layout(_ -> true);
 
-    /// For programs, which see no preview. A column that version 1.0.0 has left out of their files
-    /// must not begin to add or archive wines, and their import has no job that downloads photos.
+    /// For programs, which see no preview. A guessed column must not add or archive wines
+    /// unreviewed, and their import has no job that downloads photos.
     static final ImportLayout OF_PROGRAMS = layout(it -> !it.matches("price\\d+|archived|photos"));
 
     private WineListLayout() {}

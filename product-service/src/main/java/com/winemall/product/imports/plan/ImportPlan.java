@@ -191,7 +191,7 @@ public final class ImportPlan {
     }
 
     /// Within a list, each region is another wine. A stored wine may have a wider or narrower
-    /// region than its row, and any region for an API client, as in version 1.0.0.
+    /// region than its row, and any region for an API client.
     private boolean mayChangeRegion(Map<String, String> wine, Map<String, String> cells) {
         var first = firstRows.get(idOf(wine));
         return first != null

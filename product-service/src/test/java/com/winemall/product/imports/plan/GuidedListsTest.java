@@ -250,7 +250,7 @@ class GuidedListsTest {
     }
 
     @Test
-    void a_wine_that_an_earlier_version_has_imported_is_found_under_its_spelling() {
+    void a_wine_from_an_unguided_import_is_found_under_its_spelling() {
         var file = TITLES + "Price\nOiseau Poulsard;Oiseau, Jura;Red;France;20";
         shop.store(shop.plan(file));
 

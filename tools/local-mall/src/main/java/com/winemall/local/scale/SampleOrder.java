@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 
 /// An order for one bottle each of several wines, and the messages that it causes. They are written
-/// as JSON in the format of version 1.1.0, which all later versions read.
+/// as JSON, so that the benchmark can also run the jars of another checkout.
 record SampleOrder(UUID id, UUID customer, List<UUID> wines) {
 
     static final long PRICE = 39_000;

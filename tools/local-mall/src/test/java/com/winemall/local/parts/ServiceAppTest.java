@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 class ServiceAppTest {
 
-    private static final List<String> VERSIONS = List.of("1.1.0", "1.2.0-SNAPSHOT", "1.2.0");
+    private static final List<String> VERSIONS = List.of("2.0.0", "2.1.0-SNAPSHOT", "2.1.0");
 
     @TempDir private Path project;
 

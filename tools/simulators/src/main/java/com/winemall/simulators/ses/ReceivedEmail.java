@@ -19,10 +19,4 @@ record ReceivedEmail(
         Map<String, String> headers,
         Map<String, String> tags,
         List<Attachment> attachments,
-        Instant at) {
-
-    /// Emails that an earlier version has stored have no list of attachments.
-    ReceivedEmail {
-        attachments = attachments == null ? List.of() : attachments;
-    }
-}
+        Instant at) {}

@@ -48,8 +48,7 @@ public record SaleLookup(
     }
 
     /// @param price the unit price in minor units; absent for the list price
-    /// @param supply the quantity and purchase limit; absent for an allocation, and in the
-    ///   responses of version 1.0.0
+    /// @param supply the quantity and purchase limit; absent for an allocation
     public record Item(ProductId productId, @Nullable Long price, @Nullable Supply supply) {}
 
     /// @param quantity the units of a wine that the sale offers in all

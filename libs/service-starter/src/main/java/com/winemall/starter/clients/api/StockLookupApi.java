@@ -30,6 +30,6 @@ public interface StockLookupApi {
 
     /// @param units that no order, backorder or sale claims, even if the wine is off sale; 0 for an
     ///   unknown wine
-    /// @param available the same, but 0 if the wine is off sale; null from version 1.0.0
-    record UnclaimedUnits(int units, @Nullable Integer available) {}
+    /// @param available the same, but 0 if the wine is off sale
+    record UnclaimedUnits(int units, int available) {}
 }

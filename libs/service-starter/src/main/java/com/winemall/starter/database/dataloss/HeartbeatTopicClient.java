@@ -1,6 +1,5 @@
 package com.winemall.starter.database.dataloss;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.topic.Topics;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,14 +117,9 @@ public class HeartbeatTopicClient implements DisposableBean {
         }
     }
 
-    /// The JSON keeps the names that version 1.0.0 reads and writes.
-    ///
     /// @param database the database identity
     record Published(
-            UUID database,
-            @JsonProperty("mark") Heartbeat heartbeat,
-            @JsonProperty("rewound") boolean hasOpenLoss,
-            @JsonProperty("lastRewindAt") @Nullable Instant lastLossAt) {}
+            UUID database, Heartbeat heartbeat, boolean hasOpenLoss, @Nullable Instant lastLossAt) {}
 
     /// @param isOpen whether the database has an open [DataLoss]
     /// @param lastNoticedAt the detection time of the last loss; see
