@@ -1310,7 +1310,7 @@ class NotificationServiceIT {
                         null,
                         null,
                         now,
-                        null);
+                        List.of());
         var pickup =
                 new PaymentMethodChosen(
                         order,
@@ -1324,7 +1324,7 @@ class NotificationServiceIT {
                         store,
                         store,
                         now,
-                        null);
+                        List.of());
         OUTCOMES.send(completed(order));
         await().until(() -> !unsentAboutOrder().isEmpty());
 
@@ -1348,7 +1348,7 @@ class NotificationServiceIT {
         var way = PaymentMethod.TRANSFER;
         ORDERS.send(
                 new PaymentMethodChosen(
-                        order, 3, customer, way, 170_000, due, null, null, null, null, now, null));
+                        order, 3, customer, way, 170_000, due, null, null, null, null, now, List.of()));
         await().until(this::amountOfReminder, List.of(170_000L)::equals);
 
         ORDERS.send(

@@ -181,7 +181,7 @@ final class OrderMailFactory {
                 choice.storeName(),
                 choice.storeAddress(),
                 choice.storeHours(),
-                lines(Objects.requireNonNullElse(choice.lines(), List.of())));
+                lines(choice.lines()));
     }
 
     private static MailContent revised(OrderEvent.PaymentRequestRevised request) {

@@ -804,7 +804,7 @@ class RestockServiceIT {
                         null,
                         null,
                         now,
-                        null));
+                        List.of()));
         await().until(() -> mails(jane, "PAYMENT_INSTRUCTIONS") == 1);
 
         OUTCOMES.send(completed(order, now.plusSeconds(300), false));

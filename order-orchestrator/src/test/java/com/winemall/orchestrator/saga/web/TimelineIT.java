@@ -150,7 +150,7 @@ class TimelineIT {
                         null,
                         null,
                         now,
-                        null));
+                        List.of()));
         mall.publish(new MoneyRecorded(id, 4, customer, received, 30_000, 25_000, 0, "Lee", now));
         mall.publish(new MoneyRecorded(id, 5, customer, received, 30_000, 0, 5_000, "Lee", now));
 
