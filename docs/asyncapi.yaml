@@ -78,17 +78,6 @@ channels:
       kafka:
         bindingVersion: "0.5.0"
         topic: order.events
-  order.entries:
-    address: order.entries
-    summary: Results of entries to releases. Kept for rolling upgrades from 1.0 and 1.1.
-    description: "Key: saleId. From order-service to order-service."
-    messages:
-      EntryDecided:
-        $ref: "#/components/messages/EntryDecided"
-    bindings:
-      kafka:
-        bindingVersion: "0.5.0"
-        topic: order.entries
   order.queues:
     address: order.queues
     summary: "Places on the waitlists of sales, and on the lists of allocations."
@@ -435,20 +424,6 @@ operations:
       - $ref: "#/channels/order.events/messages/WithdrawalEnded"
       - $ref: "#/channels/order.events/messages/OrderReady"
       - $ref: "#/channels/order.events/messages/OrderCollected"
-  order-service.send.order.entries:
-    action: send
-    channel:
-      $ref: "#/channels/order.entries"
-    summary: Only versions before 1.2 send the results.
-    tags:
-      - name: order-service
-  order-service.receive.order.entries:
-    action: receive
-    channel:
-      $ref: "#/channels/order.entries"
-    summary: Keeps the history of entries for operators.
-    tags:
-      - name: order-service
   order-service.send.order.queues:
     action: send
     channel:
@@ -1019,6 +994,7 @@ components:
           - amount
           - paymentDueAt
           - chosenAt
+          - lines
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -1052,7 +1028,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: the reserved lines; absent in messages of version 1.0.0
+            description: the reserved lines
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1097,6 +1073,7 @@ components:
             amount: 939000
             paymentDueAt: "2026-01-02T03:04:05.006007Z"
             chosenAt: "2026-01-02T03:04:05.006007Z"
+            lines: []
     PaymentRequestRevised:
       name: PaymentRequestRevised
       description: "The amount, the deadline or the bank account differs from what the customer was last asked to pay. The saga does not read this event."
@@ -2876,63 +2853,6 @@ components:
             amount: 939000
             inFull: true
             chargedBackAt: "2026-01-02T03:04:05.006007Z"
-    EntryDecided:
-      name: EntryDecided
-      description: The result of a customer's entry to a sale.
-      headers:
-        type: object
-        properties:
-          ce_type:
-            const: EntryDecided
-      traits:
-        - $ref: "#/components/messageTraits/cloudEvent"
-      payload:
-        title: EntryDecided
-        type: object
-        required:
-          - saleId
-          - customerId
-          - outcome
-          - decidedAt
-        properties:
-          saleId:
-            $ref: "#/components/schemas/SaleId"
-          customerId:
-            $ref: "#/components/schemas/CustomerId"
-          outcome:
-            type: string
-            description: "the outcome returned to the customer, such as ADMITTED or SOLD_OUT"
-          orderId:
-            $ref: "#/components/schemas/OrderId"
-          number:
-            type: integer
-            format: int64
-            description: the 1-based position among the admitted customers
-          decidedAt:
-            type: string
-            format: date-time
-      bindings:
-        kafka:
-          bindingVersion: "0.5.0"
-          key:
-            type: string
-            format: uuid
-            description: The saleId.
-      examples:
-        - name: full
-          payload:
-            saleId: "0199a0b0-0000-7000-8000-000000000005"
-            customerId: "0199a0b0-0000-7000-8000-000000000002"
-            outcome: ADMITTED
-            orderId: "0199a0b0-0000-7000-8000-000000000001"
-            number: 42
-            decidedAt: "2026-01-02T03:04:05.006007Z"
-        - name: bare
-          payload:
-            saleId: "0199a0b0-0000-7000-8000-000000000005"
-            customerId: "0199a0b0-0000-7000-8000-000000000002"
-            outcome: SOLD_OUT
-            decidedAt: "2026-01-02T03:04:05.006007Z"
     SaleCalledOff:
       name: SaleCalledOff
       description: The merchant cancelled a sale in which the customer took part or waited.

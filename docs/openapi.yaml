@@ -5064,6 +5064,7 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/NewExclusion"
+        required: true
       responses:
         "204":
           description: No Content
@@ -5271,7 +5272,7 @@ paths:
   /api/events/{id}/outcomes:
     get:
       description: |-
-        Accounts for every bottle in the ballot. The log grows as orders change, and the response includes an `ETag`. Fails with `WRONG_STATUS` until the result is published, or if version 1.0.0 closed the entry list. Returns 404 for other sale types. See `docs/admission-log.md` for the format.
+        Accounts for every bottle in the ballot. The log grows as orders change, and the response includes an `ETag`. Fails with `WRONG_STATUS` until the result is published. Returns 404 for other sale types. See `docs/admission-log.md` for the format.
 
         **Roles:** none; no authentication is required.
 
@@ -17496,8 +17497,7 @@ components:
             is published.
         listReceipt:
           type: string
-          description: A compact JWS of `listHash`; may be absent for ballots run
-            by version 1.0.0.
+          description: A compact JWS of `listHash`; present once the list is published.
         stage:
           type: string
           description: "The current stage. `REVIEW`: entries have closed. `LISTED`:\
@@ -31800,8 +31800,7 @@ components:
           minItems: 1
         vat:
           $ref: "#/components/schemas/ZoneVatForm"
-          description: "The zone's VAT treatment; omit to keep the saved value, as\
-            \ version 1.0.0 clients do."
+          description: The zone's VAT treatment; omit for the shop's rate.
       required:
       - countries
       - name
@@ -31880,8 +31879,7 @@ components:
       properties:
         changes:
           type: array
-          description: "The rates with a start date, for `OWN_RATE`; omit to keep\
-            \ the saved ones."
+          description: "The rates with a start date, for `OWN_RATE`; omit for none."
           items:
             $ref: "#/components/schemas/VatRateChangeForm"
           maxItems: 20

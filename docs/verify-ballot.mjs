@@ -64,10 +64,7 @@ async function verify([eventFile, ...files], { keys, receipt = [] }) {
   say("The published winners follow from the list.");
   sayWhatIsProved(verdict, event.ballot.beacon);
   if (verdict.outcomes) sayOutcomes(verdict.outcomes);
-  else
-    say(
-      "The outcomes were not verified: that needs the outcome file, and a list that includes the terms of the sale.",
-    );
+  else say("The outcomes were not verified, because no outcome file was given.");
 }
 
 function sayOwnLot({ own, rankings = [] }) {

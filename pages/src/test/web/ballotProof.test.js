@@ -150,22 +150,6 @@ test.each([
   expect((await inPage(publish({ round: {}, shown }))).because).toBe(because);
 });
 
-test("a list of version 1.0.0 verifies without terms and outcomes", async () => {
-  const items = [
-    { productId: "red", quantity: 3 },
-    { productId: "white", quantity: 2 },
-  ];
-  const ballot = publish({
-    round: {},
-    listEnd: { items, paymentSeconds: undefined, drawAt: undefined },
-  });
-
-  expect(await inPage({ ...ballot, outcomes: "is not read" })).toMatchObject({
-    isRight: true,
-    outcomes: undefined,
-  });
-});
-
 const IN_TIME = { at: "2024-01-01T01:00:00Z" };
 const ordered = [
   ["ORDERED", "red", 1, 2],

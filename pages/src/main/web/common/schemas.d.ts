@@ -6488,7 +6488,7 @@ export interface operations {
                 customerId: string;
             };
         };
-        requestBody?: {
+        requestBody: {
             content: {
                 "application/json": components["schemas"]["NewExclusion"];
             };

@@ -40,7 +40,7 @@ export function BallotVerdict({ of: verdict, wines }: Props<Verdict>) {
             </p>
           ),
       )}
-      {rankings && <Bottles of={verdict} wines={wines} />}
+      {verdict.outcomes && <Bottles of={verdict.outcomes} wines={wines} />}
     </div>
   );
 }
@@ -68,9 +68,8 @@ function OwnLot({ of: { own, rankings, outcomes }, wines }: Props<Verified>) {
   );
 }
 
-function Bottles({ of: { outcomes }, wines }: Props<Verified>) {
-  if (!outcomes) return <p class="notice">{text.noOutcomes}</p>;
-  const { accounts, interventions } = outcomes;
+function Bottles({ of, wines }: Props<NonNullable<Verified["outcomes"]>>) {
+  const { accounts, interventions } = of;
   return (
     <div class={`notice stack ${interventions.length > 0 ? "warning" : ""}`}>
       <p>

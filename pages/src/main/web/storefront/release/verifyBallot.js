@@ -34,20 +34,20 @@ const BATCH = 2000;
  * @property {string} productId
  * @property {number} quantity
  * @property {number} [price]
- * @property {number} [perCustomer]
- * @property {number} [writtenOff]
- * @property {number} [soldAtCounter]
+ * @property {number} perCustomer
+ * @property {number} writtenOff
+ * @property {number} soldAtCounter
  *
- * @typedef {object} ListEnd A list of version 1.0.0 has no terms besides those of the draw.
+ * @typedef {object} ListEnd The last line of the list, with the terms of the ballot.
  * @property {string} lotteryHash
  * @property {Item[]} items
  * @property {number} [winsMax]
  * @property {{ chainHash: string, round: number }} [beacon]
- * @property {number} [minimumBottles]
- * @property {number} [paymentSeconds]
- * @property {string[]} [waysToPay]
- * @property {string} [drawAt]
- * @property {string} [endsAt]
+ * @property {number} minimumBottles
+ * @property {number} paymentSeconds
+ * @property {string[]} waysToPay
+ * @property {string} drawAt
+ * @property {string} endsAt
  * @property {string} closedAt
  *
  * @typedef {object} Sighting A list, as this device first saw it.
@@ -62,7 +62,7 @@ const BATCH = 2000;
  * @property {JsonWebKey[]} keys
  * @property {Pieces} list
  * @property {Pieces | undefined} result absent before the draw
- * @property {Pieces | undefined} outcomes is not read if the list is of version 1.0.0
+ * @property {Pieces | undefined} outcomes optional for the script
  * @property {(text: string) => string | Promise<string>} sha256 returns hexadecimal digits
  *
  * @typedef {"NOT_SIGNED" | "OTHER_EVENT" | "LIST_CHANGED" | "OTHER_TERMS" | "NOT_IN_LIST"
@@ -206,7 +206,7 @@ async function readList(evidence, advance) {
   const hasEachPersonOnce = lots.every((it, index) => it.person > (lots[index - 1]?.person ?? ""));
   demand(hasEachPersonOnce, "LIST_CHANGED", "the list is not sorted, or has a person twice");
   checkTermsOfDraw(terms, evidence.event);
-  if (terms.paymentSeconds !== undefined) checkTermsOfSale(terms, lots, evidence.event);
+  checkTermsOfSale(terms, lots, evidence.event);
   return { lots, terms };
 }
 
@@ -247,15 +247,8 @@ function checkTermsOfDraw({ items, lotteryHash, winsMax, beacon }, event) {
  * @param {Evidence["event"]} event
  */
 function checkTermsOfSale(terms, lots, event) {
-  const {
-    items,
-    minimumBottles,
-    paymentSeconds = 0,
-    waysToPay = [],
-    drawAt = "",
-    endsAt = "",
-  } = terms;
-  for (const [item, { price, perCustomer = 0 }] of items.entries()) {
+  const { items, minimumBottles, paymentSeconds, waysToPay, drawAt, endsAt } = terms;
+  for (const [item, { price, perCustomer }] of items.entries()) {
     const shown = winesOf(event)[item];
     demandTerm(price === undefined || price === shown?.price, "price");
     demandTerm(perCustomer === shown?.perCustomer, "perCustomer");
@@ -480,8 +473,7 @@ async function rank({ sha256 }, lots, item, prefix, advance) {
  * @param {ListEnd} terms
  */
 async function checkOutcomes(evidence, resultHash, rankings, terms) {
-  const { paymentSeconds, endsAt = "" } = terms;
-  if (!evidence.outcomes || paymentSeconds === undefined) return undefined;
+  if (!evidence.outcomes) return undefined;
   const { rows } = await readChained(
     evidence,
     evidence.outcomes,
@@ -490,7 +482,7 @@ async function checkOutcomes(evidence, resultHash, rankings, terms) {
     "OTHER_OUTCOME",
   );
   const lines = /** @type {Outcome[]} */ (rows);
-  const followed = followOutcomes(lines, rankings, { ...terms, paymentSeconds, endsAt });
+  const followed = followOutcomes(lines, rankings, terms);
   if ("wrongLine" in followed) {
     const line = JSON.stringify(lines[followed.wrongLine - 1]);
     throw new Mismatch(

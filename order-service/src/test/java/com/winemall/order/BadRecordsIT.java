@@ -11,7 +11,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
-import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
@@ -61,9 +60,6 @@ class BadRecordsIT {
                         new CustomerLeft(new CustomerId(UUID.randomUUID()), 2, TestClock.now()),
                         Topics.PRODUCT_EVENTS.name(),
                         new PackSizeChanged(new ProductId(UUID.randomUUID()), 1, 6),
-                        Topics.ORDER_ENTRIES.name(),
-                        new EntryDecided(
-                                event, customer.id(), "SOLD_OUT", null, null, TestClock.now()),
                         Topics.COUPON_EVENTS.name(),
                         new CouponWaitlisted(
                                 new CampaignId(UUID.randomUUID()),

@@ -3,7 +3,6 @@ package com.winemall.coupon.claim;
 import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -26,9 +25,8 @@ class ClaimBatchController {
     @PostMapping("/batches/claims")
     void claim(
             @RequestBody EntryBatchHandler.Batch batch,
-            HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        batches.answer(batch, claims, request, response);
+        batches.answer(batch, claims, response);
     }
 }

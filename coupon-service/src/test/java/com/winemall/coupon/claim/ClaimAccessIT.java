@@ -57,7 +57,9 @@ class ClaimAccessIT {
                         .map(token ->
                                 Map.of("poolId", campaign.toString(), "token", token, "key", "k"))
                         .toList();
-        var batch = JsonMapper.shared().writeValueAsString(Map.of("entries", claims));
+        var batch =
+                JsonMapper.shared()
+                        .writeValueAsString(Map.of("entries", claims, "backlog", List.of()));
 
         var replies =
                 await().until(

@@ -68,8 +68,6 @@ final class Access implements Check {
             // Its resends wait for the consumer lag of the whole saga.
             add(needed, Topics.ORCHESTRATOR_REPLIES.name(), "Describe");
             add(needed, Topics.COUPON_COMMANDS.name(), "Describe");
-            // Instances before version 1.2 publish entry results during a rolling upgrade.
-            add(needed, Topics.ORDER_ENTRIES.name(), "Write");
         }
         return needed;
     }

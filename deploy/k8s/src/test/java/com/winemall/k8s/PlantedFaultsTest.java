@@ -199,11 +199,11 @@ class PlantedFaultsTest {
                         "an unused topic",
                         OPERATORS,
                         it ->
-                                it.the("KafkaTopic", "order.entries")
+                                it.the("KafkaTopic", "order.invoices")
                                         .object("/metadata")
-                                        .put("name", "order.entry"),
-                        "KafkaTopic/order.entries is missing",
-                        "KafkaTopic/order.entry is unused"),
+                                        .put("name", "order.invoice"),
+                        "KafkaTopic/order.invoices is missing",
+                        "KafkaTopic/order.invoice is unused"),
                 fault(
                         "a topic that goes with its broker",
                         OPERATORS,

@@ -17,11 +17,6 @@ final class BatchPolicy {
     /// With one more entry and the backlog, a batch is still within the services' limit of 2 MB.
     private static final int BYTES_MAX = 1_100 * 1024;
 
-    /// Services before version 1.2 accept 256 kB.
-    private static final int LEGACY_BYTES_MAX = 230 * 1024;
-
-    private static final Duration LEGACY_PERIOD = Duration.ofSeconds(10);
-
     private static final Duration LINGER_STEP = Duration.ofMillis(25);
 
     /// Entries of other gateways can overtake a batch while it lingers.
@@ -30,10 +25,8 @@ final class BatchPolicy {
     /// Entries that arrive at least this fast are a burst.
     private static final int BURST_PER_STEP = 10;
 
-    private long legacyUntilNanos = System.nanoTime();
-    private boolean isLegacy;
     private boolean isBacklogWanted = true;
-    private long soldOutUntilNanos = legacyUntilNanos;
+    private long soldOutUntilNanos = System.nanoTime();
 
     /// Lingers for a fuller batch during a burst. Otherwise the first few winners would be sent
     /// alone, and their sagas would take CPU from the entries still waiting.
@@ -53,7 +46,7 @@ final class BatchPolicy {
     }
 
     boolean isFull(int entries, int bytes) {
-        return entries >= entriesMax() || bytes > (isLegacy ? LEGACY_BYTES_MAX : BYTES_MAX);
+        return entries >= entriesMax() || bytes > BYTES_MAX;
     }
 
     private int entriesMax() {
@@ -61,7 +54,7 @@ final class BatchPolicy {
     }
 
     boolean listsBacklog() {
-        return isBacklogWanted && !isLegacy;
+        return isBacklogWanted;
     }
 
     /// Batches shrink after a refusal, and stay small while bulk refusals clear most of the queue.
@@ -73,16 +66,5 @@ final class BatchPolicy {
         boolean isSoldOut =
                 outcomes.isSoldOut() && refused != null && 2 * refused.cardinality() >= queued;
         soldOutUntilNanos = System.nanoTime() + (isSoldOut ? SOLD_OUT_PERIOD.toNanos() : 0);
-        isLegacy = System.nanoTime() - legacyUntilNanos < 0;
-    }
-
-    /// Falls back to the limit of earlier versions, which a rolling upgrade has not replaced yet.
-    ///
-    /// @return false if the rejected batch was already that small
-    boolean shrink() {
-        boolean wasLarge = !isLegacy;
-        isLegacy = true;
-        legacyUntilNanos = System.nanoTime() + LEGACY_PERIOD.toNanos();
-        return wasLarge;
     }
 }

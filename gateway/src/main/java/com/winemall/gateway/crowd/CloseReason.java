@@ -8,7 +8,7 @@ enum CloseReason {
     UNRESPONSIVE(4408, "pings were not answered"),
     TOO_MANY_CONNECTIONS(4429, "too many connections"),
     TOO_MANY_FRAMES(1008, "too many frames"),
-    /// This reason is used only for older clients, which do not understand the frame `resync`.
+    /// A client that has sent `watch` gets the frame `resync` instead.
     CHANGES_MISSED(1001, "changes may have been missed"),
     SHUTDOWN(1001, "this instance stops");
 

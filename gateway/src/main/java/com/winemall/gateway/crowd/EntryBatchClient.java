@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
@@ -69,9 +68,6 @@ class EntryBatchClient {
     }
 
     private Replies read(PoolKind kind, ServiceClient.Response response) {
-        if (response.status() == HttpStatus.CONTENT_TOO_LARGE.value()) {
-            throw new BatchTooLargeException();
-        }
         if (!response.isOk()) {
             throw new IllegalStateException(kind.upstream() + " answered " + response.status());
         }
@@ -101,16 +97,12 @@ class EntryBatchClient {
     /// @param afterCommit the final outcome of each entry that was [EntryOutcome.Pending]
     /// @param refusedBacklog the indexes of the refused [Backlog] items; null if the service has no
     ///   use for a backlog, as in a release with a waitlist
-    /// @param isSoldOut whether the last entry was refused as sold out; always false for a service
-    ///   before version 1.2
+    /// @param isSoldOut whether the last entry was refused as sold out
     record Outcomes(
             List<EntryOutcome> atOnce,
             Mono<List<EntryOutcome>> afterCommit,
             @Nullable BitSet refusedBacklog,
             boolean isSoldOut) {}
-
-    /// The service has rejected a batch because of its size, and has decided none of its entries.
-    static final class BatchTooLargeException extends RuntimeException {}
 
     private record Batch(
             List<Arrived> entries, @Nullable Watermark watermark, List<List<Object>> backlog) {}

@@ -198,12 +198,6 @@ final class EntryQueue {
                     && waitsFor == EntryOutcome.Wait.DRAW) {
                 LockSupport.parkNanos(after.toNanos());
             }
-        } catch (EntryBatchClient.BatchTooLargeException e) {
-            if (policy.shrink()) {
-                source.addAll(batch);
-            } else {
-                fail(batch, source, e);
-            }
         } catch (RuntimeException | Error e) {
             fail(batch, source, e);
         }

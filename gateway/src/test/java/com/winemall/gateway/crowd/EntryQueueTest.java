@@ -13,7 +13,6 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -105,25 +104,6 @@ class EntryQueueTest {
         assertThat(calls.take().backlog()).isEqualTo(Backlog.NONE);
     }
 
-    @Test
-    void a_batch_that_an_earlier_version_rejects_as_too_large_is_retried_once_in_a_smaller_size()
-            throws InterruptedException {
-        var crowd = crowd(1_000);
-        first.respond(ADMITTED, new BitSet());
-
-        calls.take().rejectAsTooLarge();
-        var retry = calls.take();
-        retry.rejectAsTooLarge();
-
-        assertThat(retry.batch())
-                .hasSizeBetween(300, 400)
-                .isEqualTo(crowd.subList(0, retry.batch().size()));
-        assertThat(retry.backlog()).isEqualTo(Backlog.NONE);
-        assertThat(crowd.getFirst().outcome())
-                .succeedsWithin(TIMEOUT)
-                .isEqualTo(EntryOutcome.unavailable());
-    }
-
     private List<Waiting> crowd(int size) {
         return Stream.generate(() -> click("{}")).limit(size).toList();
     }
@@ -147,20 +127,15 @@ class EntryQueueTest {
     }
 
     private record Call(
-            List<Waiting> batch, Backlog backlog, CompletableFuture<Optional<Outcomes>> response) {
+            List<Waiting> batch, Backlog backlog, CompletableFuture<Outcomes> response) {
 
         void respond(EntryOutcome toAll, @Nullable BitSet refusedBacklog) {
             response.complete(
-                    Optional.of(
-                            new Outcomes(
-                                    Collections.nCopies(batch.size(), toAll),
-                                    Mono.empty(),
-                                    refusedBacklog,
-                                    toAll.equals(SOLD_OUT))));
-        }
-
-        void rejectAsTooLarge() {
-            response.complete(Optional.empty());
+                    new Outcomes(
+                            Collections.nCopies(batch.size(), toAll),
+                            Mono.empty(),
+                            refusedBacklog,
+                            toAll.equals(SOLD_OUT)));
         }
     }
 
@@ -175,9 +150,7 @@ class EntryQueueTest {
                 PoolKind kind, List<Waiting> batch, Backlog backlog, @Nullable Instant watermark) {
             var call = new Call(batch, backlog, new CompletableFuture<>());
             calls.add(call);
-            return Mono.fromFuture(call.response())
-                    .block()
-                    .orElseThrow(BatchTooLargeException::new);
+            return Mono.fromFuture(call.response()).block();
         }
 
         @Override

@@ -6,7 +6,6 @@ import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
-import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent;
@@ -520,12 +519,6 @@ final class Samples {
                 Topics.ORDER_EVENTS,
                 "bare",
                 new PaymentDisputed(ORDER, 9, 939_000, "fraudulent", null, AT));
-
-        add(Topics.ORDER_ENTRIES, new EntryDecided(EVENT, CUSTOMER, "ADMITTED", ORDER, 42L, AT));
-        add(
-                Topics.ORDER_ENTRIES,
-                "bare",
-                new EntryDecided(EVENT, CUSTOMER, "SOLD_OUT", null, null, AT));
 
         add(
                 Topics.ORDER_QUEUES,
@@ -1120,7 +1113,7 @@ final class Samples {
                         null,
                         null,
                         AT,
-                        null));
+                        List.of()));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.MoneyRecorded(

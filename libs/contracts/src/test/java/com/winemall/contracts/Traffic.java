@@ -2,7 +2,6 @@ package com.winemall.contracts;
 
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponEvent;
-import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
@@ -96,17 +95,6 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     ShipmentWithdrawn.class,
                                     OrderReady.class,
                                     OrderCollected.class)),
-                    on(
-                            Topics.ORDER_ENTRIES,
-                            "Results of entries to releases. Kept for rolling upgrades from 1.0 and 1.1.",
-                            sends(
-                                    "order-service",
-                                    "Only versions before 1.2 send the results.",
-                                    EntryDecided.class),
-                            receives(
-                                    "order-service",
-                                    "Keeps the history of entries for operators.",
-                                    EntryDecided.class)),
                     on(
                             Topics.ORDER_QUEUES,
                             "Places on the waitlists of sales, and on the lists of allocations.",

@@ -118,7 +118,7 @@ public final class PostalCodeFormat {
 
     /// Returns the form in which codes and their prefixes are compared as texts. The parts of a
     /// British code get fixed widths, so that `PH1` is not a prefix of `PH16`, and `PO3` sorts
-    /// before `PO30`. Any text has a key, because version 1.0.0 has stored codes without a check.
+    /// before `PO30`. Any text has a key, because stored codes are not validated again.
     String key(String code) {
         var text = withoutPrefix(clean(code));
         if (!isBritish()) {

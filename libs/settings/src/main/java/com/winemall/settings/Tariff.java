@@ -39,8 +39,7 @@ public final class Tariff {
     }
 
     /// Returns the zone whose range of postal codes or whose list of countries is the narrowest
-    /// that contains the place, or empty if the shop does not deliver there. Version 1.0.0 has
-    /// saved zones [in conflict][#inConflictWith], of which the first one counts.
+    /// that contains the place, or empty if the shop does not deliver there.
     ///
     /// @param country the two-letter country code (ISO 3166-1)
     /// @param postalCode the postal code as it was typed; empty if there is none

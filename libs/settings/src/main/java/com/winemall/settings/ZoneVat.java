@@ -3,7 +3,6 @@ package com.winemall.settings;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The VAT included in prices for a delivery zone.
@@ -13,11 +12,6 @@ import org.jspecify.annotations.Nullable;
 ///   present only for `OWN_RATE`
 /// @param changes the rates with a start date, earliest first; empty except for `OWN_RATE`
 public record ZoneVat(Kind kind, @Nullable BigDecimal percent, List<VatRateChange> changes) {
-
-    /// Version 1.1.0 has saved zones without `changes`.
-    public ZoneVat {
-        changes = Objects.requireNonNullElse(changes, List.of());
-    }
 
     /// Creates a zone's VAT that does not change.
     public ZoneVat(Kind kind, @Nullable BigDecimal percent) {

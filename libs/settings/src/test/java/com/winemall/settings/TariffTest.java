@@ -102,25 +102,19 @@ class TariffTest {
 
     @ParameterizedTest
     @CsvSource({
-        "KR, 63000..63500, KR, 63400..63644, 63450",
-        "KR, 63, KR, 63000..63999, 63450",
-        "KR, 40 63, KR, 63, 63450",
-        "KR, '', KR, '', 63450",
-        "KR JP, '', KR US, '', 63450",
-        "'', '', '', '', 63450"
+        "KR, 63000..63500, KR, 63400..63644",
+        "KR, 63, KR, 63000..63999",
+        "KR, 40 63, KR, 63",
+        "KR, '', KR, ''",
+        "KR JP, '', KR US, ''",
+        "'', '', '', ''"
     })
-    void of_saved_zones_that_are_in_conflict_the_first_one_counts(
-            String countries,
-            String codes,
-            String otherCountries,
-            String otherCodes,
-            String shared) {
+    void overlapping_zones_of_which_neither_is_narrower_are_in_conflict(
+            String countries, String codes, String otherCountries, String otherCodes) {
         var one = zone("One", countries, codes);
         var other = zone("Other", otherCountries, otherCodes);
 
         assertThat(new Tariff(List.of(one, other)).inConflictWith(one)).contains(other);
-        assertThat(new Tariff(List.of(one, other)).zoneAt("KR", shared)).contains(one);
-        assertThat(new Tariff(List.of(other, one)).zoneAt("KR", shared)).contains(other);
     }
 
     @Test

@@ -110,7 +110,8 @@ class InvoiceIssuer {
                         : null;
         boolean isIssued =
                 transaction.execute(status -> {
-                    if (tasks.lockOrder(id) && !stop.isInForce() && issue(id, shop, addressee)) {
+                    tasks.lockOrder(id);
+                    if (!stop.isInForce() && issue(id, shop, addressee)) {
                         return true;
                     }
                     status.setRollbackOnly();

@@ -46,20 +46,12 @@ class InvoiceTaskRepository {
                 .optional();
     }
 
-    /// Waits for any other issuer of this order's documents. Version 1.1.0 locks the cursor `for
-    /// update` instead, and only that conflicts with the shared lock taken here.
-    ///
-    /// @return false if an instance of that version is at work
-    boolean lockOrder(OrderId order) {
-        return !inMode(
-                        """
-                        select pg_advisory_xact_lock(hashtextextended(:key, 0))
-                        from invoice_cursor where test = :test for key share skip locked
-                        """)
+    /// Waits for any other issuer of this order's documents.
+    void lockOrder(OrderId order) {
+        jdbc.sql("select pg_advisory_xact_lock(hashtextextended(:key, 0))")
                 .param("key", "invoice/" + order)
                 .query()
-                .listOfRows()
-                .isEmpty();
+                .listOfRows();
     }
 
     long cursor() {

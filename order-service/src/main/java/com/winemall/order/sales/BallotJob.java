@@ -74,7 +74,6 @@ class BallotJob implements PollingJob {
                 where deleted_at is null
                   and (step <> 'DONE'
                        and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz) <= :now
-                       or step = 'DONE' and outcomes @> '{"wines": [{"closed": false}]}'
                        or exists (select from won_order_change where offer_id = ballot.offer_id)))
         """;
     }

@@ -36,8 +36,8 @@ class AccountNumberValidator {
                 : !IBANCheckDigit.IBAN_CHECK_DIGIT.isValid(plain);
     }
 
-    /// A number from the properties or from version 1.0.0 has not passed the form. It does not stop
-    /// the start, because the merchant needs the console to correct it.
+    /// A number from the properties has not passed the form. It does not stop the start, because
+    /// the merchant needs the console to correct it.
     @EventListener(ApplicationReadyEvent.class)
     void warnOfWrongIban() {
         var account = settings.get().paymentMethods().account();

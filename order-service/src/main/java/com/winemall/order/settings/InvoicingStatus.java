@@ -4,8 +4,8 @@ import com.winemall.settings.CountryRules;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.Siren;
 
-/// The checklist's step for invoices. It is not an [OpeningGap], because a request that opened a
-/// shop in version 1.1.0 has to stay valid. The console requires it like its other own steps.
+/// The checklist's step for invoices. The console requires it before the first opening. The API
+/// does not, so it is not an [OpeningGap].
 enum InvoicingStatus {
     /// Invoices are usual in the shop's country, and the merchant has not decided on them. Orders
     /// that are paid meanwhile never get one.

@@ -358,7 +358,7 @@ final class SettingsForms {
             section.set("countries", known.distinct().sorted().toList())
                     .set(
                             "zones",
-                            zones == null ? List.of() : ZoneForm.zones(zones, before.zones()));
+                            zones == null ? List.of() : ZoneForm.zones(zones));
         }
     }
 

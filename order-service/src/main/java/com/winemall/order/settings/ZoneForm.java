@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// @param prices the delivery rates, by ascending parcel size
 /// @param freeFrom the free delivery threshold, in minor units of the shop's currency; absent if
 ///   there is none
-/// @param vat the zone's VAT treatment; omit to keep the saved value, as version 1.0.0 clients do
+/// @param vat the zone's VAT treatment; omit for the shop's rate
 record ZoneForm(
         @NotBlank @Size(max = 40) String name,
         @NotNull @Size(max = 250) List<@NotNull String> countries,
@@ -57,7 +57,7 @@ record ZoneForm(
     ///   export
     /// @param percent the VAT rate as a percentage, for `OWN_RATE`; it applies until the first of
     ///   `changes`
-    /// @param changes the rates with a start date, for `OWN_RATE`; omit to keep the saved ones
+    /// @param changes the rates with a start date, for `OWN_RATE`; omit for none
     record ZoneVatForm(
             @NotNull ZoneVat.Kind kind,
             @Nullable
@@ -68,13 +68,13 @@ record ZoneForm(
             @Nullable @Size(max = VatRateChangeForm.COUNT_MAX)
                     List<@NotNull @Valid VatRateChangeForm> changes) {
 
-        private @Nullable ZoneVat vat(String path, @Nullable ZoneVat saved) {
+        private @Nullable ZoneVat vat(String path) {
             if ((kind == ZoneVat.Kind.OWN_RATE) != (percent != null)) {
                 throw ProblemException.invalid(
                         path + "vat.percent", "must be given for OWN_RATE, and only for that");
             }
             if (kind == ZoneVat.Kind.OWN_RATE) {
-                return new ZoneVat(kind, percent, ownChanges(path, saved));
+                return new ZoneVat(kind, percent, ownChanges(path));
             }
             if (changes != null && !changes.isEmpty()) {
                 throw ProblemException.invalid(
@@ -83,23 +83,19 @@ record ZoneForm(
             return kind == ZoneVat.Kind.SHOP_RATE ? null : new ZoneVat(kind, null);
         }
 
-        private List<VatRateChange> ownChanges(String path, @Nullable ZoneVat saved) {
-            if (changes != null) {
-                return VatRateChangeForm.changes(path + "vat.changes", changes);
-            }
-            return saved == null
+        private List<VatRateChange> ownChanges(String path) {
+            return changes == null
                     ? List.of()
-                    : VatRateChangeForm.kept(
-                            path + "vat.percent", percent, saved.percent(), saved.changes());
+                    : VatRateChangeForm.changes(path + "vat.changes", changes);
         }
     }
 
     /// @throws ProblemException for a value that the annotations cannot refuse
-    static List<DeliveryZone> zones(List<ZoneForm> forms, List<DeliveryZone> saved) {
+    static List<DeliveryZone> zones(List<ZoneForm> forms) {
         List<DeliveryZone> zones = new ArrayList<>();
         for (var form : forms) {
             var path = "value.zones[" + zones.size() + "].";
-            var zone = form.zone(path, saved);
+            var zone = form.zone(path);
             if (zones.stream().anyMatch(it -> Objects.equals(it.name(), zone.name()))) {
                 throw ProblemException.invalid(
                         path + "name", "must differ from those of the other zones");
@@ -126,7 +122,7 @@ record ZoneForm(
         }
     }
 
-    private DeliveryZone zone(String path, List<DeliveryZone> saved) {
+    private DeliveryZone zone(String path) {
         if (!postalCodes.isEmpty() && countries.size() != 1) {
             throw ProblemException.invalid(
                     path + "countries", "must be one country if the zone has postal codes");
@@ -140,25 +136,13 @@ record ZoneForm(
                         .toList();
         var entries =
                 postalCodes.stream().map(it -> entry(path + "postalCodes", it)).distinct().toList();
-        var savedVat = savedVat(saved, codes, entries);
         return new DeliveryZone(
                 name.strip(),
                 codes,
                 entries,
                 prices.stream().map(it -> new DeliveryPrice(it.upTo(), it.cost())).toList(),
                 freeFrom,
-                vat == null ? savedVat : vat.vat(path, savedVat));
-    }
-
-    /// VAT belongs to places, so these tell the saved zone even if it gets another name.
-    private @Nullable ZoneVat savedVat(
-            List<DeliveryZone> saved, List<String> codes, List<String> entries) {
-        return saved.stream()
-                .filter(it -> it.countries().equals(codes) && it.postalCodes().equals(entries))
-                .findAny()
-                .or(() -> saved.stream().filter(it -> name.strip().equals(it.name())).findAny())
-                .map(DeliveryZone::vat)
-                .orElse(null);
+                vat == null ? null : vat.vat(path));
     }
 
     /// If fewer bottles could cost more, giving one up could raise the price of the parcel.

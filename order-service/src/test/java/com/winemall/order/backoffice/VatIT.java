@@ -84,15 +84,11 @@ class VatIT {
     }
 
     @Test
-    void a_request_without_vat_keeps_that_of_a_zone_with_other_places_or_another_name() {
-        var withoutVat = ZONES.replace(OWN_RATE, "").replace(EXPORT, "");
+    void a_zone_that_is_saved_without_vat_or_with_the_shops_rate_has_no_vat_of_its_own() {
+        var saved = save(ZONES.replace(OWN_RATE, "").replace("EXPORT", "SHOP_RATE")).expect(200);
 
-        var kept = save(withoutVat.replace(",\"DK\"", "").replace("World", "Overseas")).expect(200);
-        var removed = save(ZONES.replace("EXPORT", "SHOP_RATE")).expect(200);
-
-        assertThat(kept.number("/settings/delivery/zones/1/vat/percent")).isEqualTo(25);
-        assertThat(kept.text("/settings/delivery/zones/2/vat/kind")).isEqualTo("EXPORT");
-        assertThat(removed.has("/settings/delivery/zones/2/vat")).isFalse();
+        assertThat(saved.has("/settings/delivery/zones/1/vat")).isFalse();
+        assertThat(saved.has("/settings/delivery/zones/2/vat")).isFalse();
     }
 
     @ParameterizedTest
@@ -137,33 +133,27 @@ class VatIT {
     }
 
     @Test
-    void a_client_that_knows_no_start_dates_neither_removes_nor_is_overridden_by_them() {
+    void a_shop_rate_without_start_dates_neither_removes_nor_is_overridden_by_the_saved_ones() {
         var changes =
                 "\"changes\":[{\"from\":\"2031-01-01\",\"percent\":22},{\"from\":\"2030-01-01\",\"percent\":21}]";
         var region =
                 "{\"country\":\"KR\",\"zone\":\"Asia/Seoul\",\"currency\":\"KRW\",\"withdrawalDays\":7,\"vatPercent\":20}";
         save("vat", "{\"percent\":19,%s}".formatted(changes)).expect(200);
-        save(ZONES.replace(":25", ":25," + changes)).expect(200);
 
-        save("vat", "{\"percent\":19}").expect(200);
-        var kept = save(ZONES).expect(200);
+        var kept = save("vat", "{\"percent\":19}").expect(200);
 
         assertThat(kept.text("/settings/vat/changes/0/from")).isEqualTo("2030-01-01");
-        assertThat(kept.at("/settings/delivery/zones/1/vat/changes"))
-                .isEqualTo(kept.at("/settings/vat/changes"));
         assertThat(save("vat", "{\"percent\":20}").invalidField()).isEqualTo("value.percent");
         assertThat(save("region", region).invalidField()).isEqualTo("value.vatPercent");
-        assertThat(save(ZONES.replace(":25", ":26")).invalidField())
-                .isEqualTo("value.zones[1].vat.percent");
     }
 
     @Test
-    void the_settings_of_version_one_one_make_no_export_of_rome_or_monaco() {
-        storeAsVersionOneOne(
+    void a_worldwide_export_zone_makes_no_export_of_rome_or_monaco() {
+        storeSettings(
                 """
                 "region":{"country":"FR"},"vat":{"percent":20},"delivery":{"zones":[
                  {"name":"Home","countries":["FR"],"postalCodes":[],"prices":[{"cost":3000}],"vat":null},
-                 {"name":"World","countries":[],"postalCodes":[],"prices":[{"cost":3000}],"vat":{"kind":"EXPORT","percent":null}}]}
+                 {"name":"World","countries":[],"postalCodes":[],"prices":[{"cost":3000}],"vat":{"kind":"EXPORT","changes":[]}}]}
                 """);
 
         for (var order : List.of(placedFor("IT", "00184"), placedFor("MC", "98000"))) {
@@ -177,7 +167,7 @@ class VatIT {
 
     @Test
     void a_french_shop_cannot_issue_invoices_without_its_siren() {
-        storeAsVersionOneOne(
+        storeSettings(
                 """
                 "region":{"country":"FR"},"invoices":{"enabled":true},
                 "merchant":{"name":"Cave","address":"Beaune","phone":"03","email":"a@cave.test","businessNumber":"RCS Dijon"}
@@ -290,10 +280,7 @@ class VatIT {
         shop.admin
                 .post(order, "refunds", Shop.refundOf(Shop.ALMAVIVA, 1, "\"restock\":false"))
                 .expect(201);
-        var ofVersionOne = shop.deliver(paidWithTwoCasesOfThreeMagnums("DK"));
-        jdbc.sql("update customer_order set shipped_at = null where id = ?")
-                .param(ofVersionOne.value())
-                .update();
+        shop.deliver(paidWithTwoCasesOfThreeMagnums("DK"));
         var neverLeft = paidWithTwoCasesOfThreeMagnums("DK");
         shop.admin.post(neverLeft, "shipment", Shop.PARCEL).expect(200);
         shop.admin.delete("/api/orders/" + neverLeft + "/shipment").expect(200);
@@ -326,7 +313,7 @@ class VatIT {
                         ":25", ":19,\"changes\":[{\"from\":\"%s\",\"percent\":21}]".formatted(day));
     }
 
-    private void storeAsVersionOneOne(String sections) {
+    private void storeSettings(String sections) {
         settings.store("{\"version\":%d,%s}".formatted(settings.get().version() + 1, sections));
         settings.refresh();
     }

@@ -322,17 +322,6 @@ class InvoiceIT {
         assertThat(results).containsExactly(false, false);
     }
 
-    @Test
-    void nothing_is_issued_while_the_previous_version_holds_its_lock() {
-        var results =
-                issueTwoWhile(() ->
-                        jdbc.sql("select test from invoice_cursor for update")
-                                .query()
-                                .listOfRows());
-
-        assertThat(results).containsExactly(false, false);
-    }
-
     /// Starts two issuers while a lock is held, and requires gapless numbers in the end.
     ///
     /// @return whether the first attempt of each succeeded

@@ -162,8 +162,7 @@ class PaymentSessionIT {
         shop.newCustomer().post(undecided, "payment-sessions").expect(404);
     }
 
-    /// Sales and staff place orders without terms, and so did version 1.0.0 if a request named
-    /// none.
+    /// Sales and staff place orders without terms.
     private OrderId withoutTerms(OrderId order) {
         jdbc.sql("update customer_order set terms_version = null where id = ?")
                 .param(order.value())

@@ -299,9 +299,9 @@ class AllocationIT {
                         .toList();
         var watermark = new WatermarkTracker.Watermark(UUID.randomUUID(), TestClock.now());
 
-        var first = send(Map.of("entries", entries, "watermark", watermark));
+        var first = send(Map.of("entries", entries, "watermark", watermark, "backlog", List.of()));
         watermarks.report(watermark, Duration.ZERO);
-        var aside = send(Map.of("entries", entries));
+        var aside = send(Map.of("entries", entries, "backlog", List.of()));
 
         assertThat(first.replies())
                 .extracting(EntryBatchHandler.Reply::waitsFor)

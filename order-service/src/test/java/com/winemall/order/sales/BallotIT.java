@@ -241,28 +241,23 @@ class BallotIT {
     }
 
     @Test
-    void the_database_scores_valid_entries_page_by_page_and_restores_missing_places() {
+    void the_database_scores_valid_entries_page_by_page() {
         var ballot = merchant.opened(plan().ballot(false));
         jdbc.sql(
                         """
                         insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer,
-                                                  withdrawn, excluded_by, entered_at)
-                        select ?, gen_random_uuid(), n, array[n], false, n = 6, case n when 7 then 'Ann' end, now()
+                                                  withdrawn, excluded_by, excluded_at, entered_at)
+                        select ?, gen_random_uuid(), n, array[n], false, n = 6, case n when 7 then 'Ann' end,
+                               case n when 7 then now() end, now()
                         from generate_series(0, 7) as n
                         """)
                 .param(ballot.value())
                 .update();
         var records = ballots.recordsOf(ballot);
-        records.scoreLots(ballot, 0, "seed", 2, 2);
-        jdbc.sql("update ballot_lot set place = 0 where sale_id = ?")
-                .param(ballot.value())
-                .update();
-        assertThat(records.hasLotsWithoutPlace(ballot)).isTrue();
 
         assertThat(records.scoreLots(ballot, 0, "seed", 0, 3)).isEqualTo(3);
         assertThat(records.scoreLots(ballot, 0, "seed", 3, 3)).isEqualTo(2);
 
-        assertThat(records.hasLotsWithoutPlace(ballot)).isFalse();
         var lots = records.lots(ballot, "", 10);
         assertThat(lots).extracting(BallotLot::place).containsExactly(1, 2, 3, 4, 5);
         assertThat(lots).extracting(BallotLot::units).containsExactlyInAnyOrder(1, 2, 3, 4, 5);

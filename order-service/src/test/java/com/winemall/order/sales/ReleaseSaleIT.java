@@ -19,7 +19,6 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
@@ -88,6 +87,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.ArrayNode;
 
 @OrderServiceTest
 class ReleaseSaleIT {
@@ -597,7 +597,7 @@ class ReleaseSaleIT {
             @Autowired TransactionOperations transaction) {
         var event = openedInRedis(plan().quantity(1));
         var entries = Stream.generate(() -> batched(event, newGuest().token())).limit(2).toList();
-        var body = JSON.writeValueAsString(Map.of("entries", entries));
+        var body = JSON.writeValueAsString(Map.of("entries", entries, "backlog", List.of()));
 
         var afterCommit =
                 transaction.execute(_ -> {
@@ -683,29 +683,12 @@ class ReleaseSaleIT {
     private BitSet refusedBehind(
             SaleId event, Client first, Client second, List<List<Object>> backlog) {
         var entries = List.of(batched(event, first.token()), batched(event, second.token()));
-        var response =
-                visitor.asService()
-                        .post(
-                                "/batches/entries",
-                                JSON.writeValueAsString(
-                                        Map.of("entries", entries, "backlog", backlog)))
-                        .expect(200);
-        var lastReply = response.body().at("/replies/1/response/body").asString();
-        assertThat(response.body().get("soldOut").asBoolean())
+        var response = sendBatch(entries, backlog);
+        var lastReply = response.at("/replies/1/response/body").asString();
+        assertThat(response.get("soldOut").asBoolean())
                 .isEqualTo(JSON.readTree(lastReply).path("code").asString("").equals("SOLD_OUT"));
         return BitSet.valueOf(
-                Base64.getDecoder().decode(response.body().path("refusedBacklog").asString("")));
-    }
-
-    @Test
-    void the_history_includes_the_results_that_an_earlier_version_has_published() {
-        var event = merchant.opened(plan().quantity(1));
-        var guest = newGuest();
-
-        open(Topics.ORDER_ENTRIES)
-                .send(new EntryDecided(event, guest.id(), "SOLD_OUT", null, null, TestClock.now()));
-
-        awaitHistory(event, guest, "SOLD_OUT");
+                Base64.getDecoder().decode(response.path("refusedBacklog").asString("")));
     }
 
     /// A batch does not wait for a pool that Redis is still building, as a single request does.
@@ -716,9 +699,24 @@ class ReleaseSaleIT {
     }
 
     private JsonNode batch(List<Map<String, Object>> entries) {
-        return visitor.asService()
-                .post("/batches/entries", JSON.writeValueAsString(Map.of("entries", entries)))
-                .at("/replies");
+        return sendBatch(entries, List.of()).get("replies");
+    }
+
+    /// Returns the first line of the response, with its pending replies taken from the second.
+    private JsonNode sendBatch(List<Map<String, Object>> entries, List<List<Object>> backlog) {
+        var body = JSON.writeValueAsString(Map.of("entries", entries, "backlog", backlog));
+        var lines = visitor.asService().postForLines("/batches/entries", body);
+        var response = JSON.readTree(lines.next());
+        var replies = (ArrayNode) response.get("replies");
+        if (lines.hasNext()) {
+            var committed = JSON.readTree(lines.next()).get("replies").iterator();
+            for (int i = 0; i < replies.size(); i++) {
+                if (replies.get(i).isEmpty()) {
+                    replies.set(i, committed.next());
+                }
+            }
+        }
+        return response;
     }
 
     private static Map<String, Object> batched(SaleId event, String token) {

@@ -136,11 +136,6 @@ final class SimulatedBallot implements BallotRecordRepository {
     }
 
     @Override
-    public boolean hasLotsWithoutPlace(SaleId item) {
-        return of(item).anyMatch(it -> it.place() == 0);
-    }
-
-    @Override
     public void storeLots(List<BallotLot> changed) {
         changed.forEach(it -> lots.put(it.score(), it));
     }

@@ -94,7 +94,7 @@ public sealed interface OrderEvent extends Message {
     /// @param amount the outstanding balance, in minor units
     /// @param code the pick-up code shown by the customer at the counter; it and the store are
     ///   absent for a transfer
-    /// @param lines the reserved lines; absent in messages of version 1.0.0
+    /// @param lines the reserved lines
     @WireName("WayToPayChosen")
     record PaymentMethodChosen(
             OrderId orderId,
@@ -108,10 +108,10 @@ public sealed interface OrderEvent extends Message {
             @Nullable LocalizedText storeAddress,
             @Nullable LocalizedText storeHours,
             Instant chosenAt,
-            @Nullable List<PricedLine> lines)
+            List<PricedLine> lines)
             implements OrderEvent {
         public PaymentMethodChosen {
-            lines = lines == null ? null : List.copyOf(lines);
+            lines = List.copyOf(lines);
         }
     }
 

@@ -2,7 +2,6 @@ package com.winemall.contracts.topic;
 
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponEvent;
-import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.SaleNotice;
@@ -22,8 +21,6 @@ import java.util.List;
 public final class Topics {
 
     public static final Topic<OrderEvent> ORDER_EVENTS = Topic.of("order.events", OrderEvent.class);
-    public static final Topic<EntryDecided> ORDER_ENTRIES =
-            Topic.of("order.entries", EntryDecided.class);
     public static final Topic<SaleNotice> ORDER_QUEUES = Topic.of("order.queues", SaleNotice.class);
     public static final Topic<InvoiceIssued> ORDER_INVOICES =
             Topic.of("order.invoices", InvoiceIssued.class);
@@ -57,7 +54,6 @@ public final class Topics {
     public static final List<Topic<?>> ALL =
             List.of(
                     ORDER_EVENTS,
-                    ORDER_ENTRIES,
                     ORDER_QUEUES,
                     ORDER_INVOICES,
                     ORDER_SETTINGS,

@@ -1,7 +1,6 @@
 package com.winemall.firstcome.batches;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
 import static org.springframework.http.MediaType.APPLICATION_NDJSON_VALUE;
 
 import com.winemall.firstcome.admission.EntryWriter;
@@ -15,7 +14,6 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
@@ -64,11 +61,10 @@ public class EntryBatchHandler {
         this.rush = rush;
     }
 
-    /// Writes the [Replies] to a batch, and returns when all its admissions are committed. A
-    /// gateway that accepts NDJSON first gets a line with the replies that wait for no commit, and
-    /// can then send its next batch. Gateways of version 1.0.0 get all replies together.
-    public <C> void answer(
-            Batch batch, EntryApi<C> api, HttpServletRequest request, HttpServletResponse response)
+    /// Writes the [Replies] to a batch, and returns when all its admissions are committed. The
+    /// first NDJSON line has the replies that wait for no commit, so that the gateway can send its
+    /// next batch. A second line has the others, if there are any.
+    public <C> void answer(Batch batch, EntryApi<C> api, HttpServletResponse response)
             throws IOException {
         if (batch.watermark() != null) {
             report(batch.watermark());
@@ -76,27 +72,19 @@ public class EntryBatchHandler {
         rush.observe(batch.entries().size(), WINNERS_SAGAS);
         var run = new Run<>(api);
         var slots = run.decide(batch);
-        var refusedBacklog =
-                run.refuseBacklog(slots, Objects.requireNonNullElse(batch.backlog(), List.of()));
+        var refusedBacklog = run.refuseBacklog(slots, batch.backlog());
         boolean isSoldOut = !slots.isEmpty() && slots.getLast().isSoldOut();
-        boolean isInLines =
-                Objects.toString(request.getHeader(HttpHeaders.ACCEPT), "")
-                        .contains(APPLICATION_NDJSON_VALUE);
-        response.setContentType(isInLines ? APPLICATION_NDJSON_VALUE : APPLICATION_JSON_VALUE);
-        if (isInLines && !slots.stream().allMatch(Slot::isDecided)) {
-            var first = run.replies(slots);
-            writeLine(new Replies(first, refusedBacklog, isSoldOut), response);
+        response.setContentType(APPLICATION_NDJSON_VALUE);
+        var first = run.replies(slots);
+        writeLine(new Replies(first, refusedBacklog, isSoldOut), response);
+        var pending =
+                IntStream.range(0, slots.size())
+                        .filter(i -> first.get(i).equals(Reply.PENDING))
+                        .mapToObj(slots::get)
+                        .toList();
+        if (!pending.isEmpty()) {
             response.flushBuffer();
-            var pending =
-                    IntStream.range(0, slots.size())
-                            .filter(i -> first.get(i).equals(Reply.PENDING))
-                            .mapToObj(slots::get)
-                            .toList();
             writeLine(new Replies(run.repliesAfterCommit(pending), null, null), response);
-        } else {
-            writeLine(
-                    new Replies(run.repliesAfterCommit(slots), refusedBacklog, isSoldOut),
-                    response);
         }
     }
 
@@ -341,11 +329,11 @@ public class EntryBatchHandler {
     /// @param entries the entries; empty if the gateway only reports its watermark
     /// @param watermark the gateway's watermark; absent if no first-come entries wait behind this
     ///   batch
-    /// @param backlog the entries that are queued behind this batch; absent before version 1.2
+    /// @param backlog the entries that are queued behind this batch
     public record Batch(
             List<BatchedEntry> entries,
             WatermarkTracker.@Nullable Watermark watermark,
-            @Nullable List<BacklogEntry> backlog) {}
+            List<BacklogEntry> backlog) {}
 
     /// A line of the response. A second line has only `replies`.
     ///

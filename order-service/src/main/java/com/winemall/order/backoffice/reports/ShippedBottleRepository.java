@@ -18,19 +18,18 @@ import org.springframework.stereotype.Repository;
 class ShippedBottleRepository {
 
     /// A parcel had the lines that its order has now, and those that were refunded after it had
-    /// left. Version 1.0.0 kept no time of a shipment, so the nearest earlier time stands for it.
-    /// The condition on `updated_at` only lets an index skip the orders of earlier years. `offset
-    /// 0` keeps PostgreSQL from scanning whole tables for hash joins.
+    /// left. The condition on `updated_at` only lets an index skip the orders of earlier years.
+    /// `offset 0` keeps PostgreSQL from scanning whole tables for hash joins.
     private static final String BY_COUNTRY_AND_WINE =
             """
             with shipped as (
-                select id, lines, coalesce(shipped_at, packed_at, captured_at) as at,
+                select id, lines, shipped_at as at,
                        coalesce(fulfilment -> 'address' ->> 'country', erased_country, :home) as country
                 from customer_order
-                cross join lateral (select test, captured_at from payment
+                cross join lateral (select test from payment
                                     where order_id = customer_order.id offset 0) as payment
                 where carrier is not null and test = :test and updated_at >= :start
-                  and coalesce(shipped_at, packed_at, '-infinity') < :end),
+                  and shipped_at < :end),
             moved as (
                 select country, at, false as is_refund, lines from shipped
                 union all

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 @Component
 class UserEventListener extends BatchListener<UserEvent> {
 
-    /// The consumer group and the topic of dead letters have had this name since version 1.0.0.
+    /// Names the consumer group and the dead letter topic.
     private static final String NAME = "leaving";
 
     private final AccountBlockRepository blocks;

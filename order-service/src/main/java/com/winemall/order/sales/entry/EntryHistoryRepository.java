@@ -6,7 +6,6 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.EntryDecided;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
@@ -39,7 +38,7 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
 
     /// Stores the first result of each kind that a customer got. Later and redelivered results of
     /// the same kind are ignored, and so are those of a release whose entries have been deleted.
-    void add(List<EntryDecided> results) {
+    void add(List<EntryResult> results) {
         jdbc.sql(
                         """
                         insert into sale_entry (
@@ -56,12 +55,12 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
                         on conflict on constraint sale_entry_once do nothing
                         """)
                 .param("ids", texts(results, _ -> ids.next()))
-                .param("events", texts(results, EntryDecided::saleId))
-                .param("customers", texts(results, EntryDecided::customerId))
-                .param("outcomes", texts(results, EntryDecided::outcome))
-                .param("orders", texts(results, EntryDecided::orderId))
-                .param("numbers", texts(results, EntryDecided::number))
-                .param("times", texts(results, EntryDecided::decidedAt))
+                .param("events", texts(results, EntryResult::saleId))
+                .param("customers", texts(results, EntryResult::customerId))
+                .param("outcomes", texts(results, EntryResult::outcome))
+                .param("orders", texts(results, EntryResult::orderId))
+                .param("numbers", texts(results, EntryResult::number))
+                .param("times", texts(results, EntryResult::decidedAt))
                 .param("before", utc(clock.instant().minus(KEPT_AFTER_THE_END)))
                 .update();
     }

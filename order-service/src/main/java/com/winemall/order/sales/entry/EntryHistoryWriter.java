@@ -2,7 +2,6 @@ package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.EntryDecided;
 import com.winemall.starter.Outage;
 import com.winemall.starter.Worker;
 import io.micrometer.core.instrument.Counter;
@@ -36,7 +35,7 @@ class EntryHistoryWriter extends Worker {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final EntryHistoryRepository history;
-    private final BlockingQueue<EntryDecided> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
+    private final BlockingQueue<EntryResult> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
     private final LongAdder overflowed = new LongAdder();
     private final Counter dropped;
 
@@ -52,14 +51,14 @@ class EntryHistoryWriter extends Worker {
 
     /// Queues a result without blocking. If the queue is full, the result is dropped.
     void add(SaleId release, CustomerId customer, EntryOutcome outcome, Instant at) {
-        if (!queue.offer(EntryDecided.withoutOrder(release, customer, outcome.name(), at))) {
+        if (!queue.offer(EntryResult.withoutOrder(release, customer, outcome.name(), at))) {
             overflowed.increment();
         }
     }
 
     @Override
     protected void work() throws InterruptedException {
-        List<EntryDecided> batch = new ArrayList<>();
+        List<EntryResult> batch = new ArrayList<>();
         while (isRunning() || !queue.isEmpty()) {
             try {
                 var first = take(queue);
@@ -78,7 +77,7 @@ class EntryHistoryWriter extends Worker {
         }
     }
 
-    private void store(List<EntryDecided> batch) throws InterruptedException {
+    private void store(List<EntryResult> batch) throws InterruptedException {
         var delays = Outage.backOff().start();
         while (true) {
             try {

@@ -5,7 +5,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
 import com.winemall.firstcome.pool.Admission;
@@ -134,8 +133,8 @@ class ReleaseAdmissionHandler implements PoolOwner {
                 now);
     }
 
-    private static EntryDecided admission(Admission admission, Instant now) {
-        return new EntryDecided(
+    private static EntryResult admission(Admission admission, Instant now) {
+        return new EntryResult(
                 new SaleId(admission.poolId()),
                 new CustomerId(admission.person()),
                 EntryOutcome.ADMITTED.name(),

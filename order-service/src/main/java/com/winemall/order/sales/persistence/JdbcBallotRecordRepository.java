@@ -1,7 +1,7 @@
 package com.winemall.order.sales.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
@@ -170,7 +170,6 @@ record JdbcBallotRecordRepository(
               from ballot_entry
               where offer_id = :offer and units[(:index)] > 0 and not withdrawn and excluded_by is null
               order by hash offset :after limit :max) as page
-        on conflict (sale_id, score) do update set place = excluded.place
         """)
                 .param("item", item.value())
                 .param("index", position + 1)
@@ -178,14 +177,6 @@ record JdbcBallotRecordRepository(
                 .param("after", afterPlace)
                 .param("max", max)
                 .update();
-    }
-
-    @Override
-    public boolean hasLotsWithoutPlace(SaleId item) {
-        return sql("select exists (select from ballot_lot where sale_id = :item and place = 0)")
-                .param("item", item.value())
-                .query(Boolean.class)
-                .single();
     }
 
     @Override
@@ -198,8 +189,8 @@ record JdbcBallotRecordRepository(
                     :fewer::boolean[], :places::integer[], :won::integer[], :granted::integer[],
                     :passed::boolean[], :orders::uuid[])
         on conflict (sale_id, score) do update
-        set place = excluded.place, won = excluded.won, granted = excluded.granted,
-            passed = excluded.passed, order_id = excluded.order_id
+        set won = excluded.won, granted = excluded.granted, passed = excluded.passed,
+            order_id = excluded.order_id
         """)
                 .param("items", texts(lots, BallotLot::itemId))
                 .param("scores", texts(lots, BallotLot::score))
@@ -357,8 +348,7 @@ record JdbcBallotRecordRepository(
                 row.getString("excluded_by") == null
                         ? null
                         : new BallotEntry.Exclusion(
-                                row.getString("exclusion_reason"),
-                                instantOrNull(row, "excluded_at")));
+                                row.getString("exclusion_reason"), instant(row, "excluded_at")));
     }
 
     private static FollowedLot followedLot(ResultSet row, int number) throws SQLException {

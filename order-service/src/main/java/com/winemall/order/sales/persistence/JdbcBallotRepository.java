@@ -47,7 +47,6 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
         return new JdbcBallotRecordRepository(offer, jdbc, lotteries, buyers);
     }
 
-    /// Only an instance of version 1.0.0 ends a ballot whose outcomes do not show its end yet.
     @Override
     public Optional<SaleId> lockDue(Instant now) {
         return jdbc.sql(
@@ -56,7 +55,6 @@ class JdbcBallotRepository implements BallotRepository, FormerCustomerListener {
                         where deleted_at is null
                           and (step <> 'DONE'
                                    and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz) <= :now
-                               or step = 'DONE' and outcomes @> '{"wines": [{"closed": false}]}'
                                or exists (select from won_order_change where offer_id = ballot.offer_id))
                         order by ballot.due_at nulls first
                         limit 1

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///   published. `DRAWN`: the result is published and the winners have orders
 /// @param entries the number of entries, excluding withdrawn ones
 /// @param listHash the hash of the entry list's last line; absent until the list is published
-/// @param listReceipt a compact JWS of `listHash`; may be absent for ballots run by version 1.0.0
+/// @param listReceipt a compact JWS of `listHash`; present once the list is published
 /// @param listClosedAt when the entry list was closed
 record BallotView(
         Instant entriesUntil,

@@ -3,7 +3,6 @@ package com.winemall.order.sales.web;
 import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -27,9 +26,8 @@ class EntryBatchController {
     @PostMapping("/batches/entries")
     void enter(
             @RequestBody EntryBatchHandler.Batch batch,
-            HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        batches.answer(batch, entries, request, response);
+        batches.answer(batch, entries, response);
     }
 }

@@ -4,7 +4,6 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.entry.EnterBallotHandler;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -14,7 +13,6 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -40,9 +38,6 @@ class ExclusionController {
         this.entries = entries;
     }
 
-    /// The OpenAPI document marks the body as optional for compatibility with version 1.0.0, which
-    /// had none.
-    ///
     /// @param id the sale ID
     /// @param customerId the entrant's customer ID
     @Operation(
@@ -67,12 +62,9 @@ class ExclusionController {
             Caller caller,
             @PathVariable UUID id,
             @PathVariable UUID customerId,
-            @Valid @RequestBody(required = false) @Nullable NewExclusion body) {
+            @Valid @RequestBody NewExclusion body) {
         var ballot = known.get(id);
         var entry = actions.stored(ballot, new CustomerId(customerId));
-        if (body == null) {
-            throw ProblemException.invalid("reason", "must not be blank");
-        }
         entries.exclude(ballot.id(), entry.customerId(), body.reason().strip(), caller.name())
                 .ifPresent(why -> actions.refuse(ballot, why));
     }

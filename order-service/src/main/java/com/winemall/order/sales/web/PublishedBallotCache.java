@@ -127,16 +127,12 @@ class PublishedBallotCache {
         if (file == BallotFileKind.RESULT) {
             return new Edition("admissions", result, 1, Integer.MAX_VALUE);
         }
-        return records.outcomes()
-                .map(it ->
-                        new Edition(
-                                "outcomes",
-                                it.lines() == 0 ? result : it.lastHash(),
-                                BallotRepository.LINES_PER_READ,
-                                it.lines()))
-                .orElseThrow(() ->
-                        notPublished(
-                                "The list of this ballot closed before the shop began to publish outcomes"));
+        var outcomes = records.outcomes().orElseThrow();
+        return new Edition(
+                "outcomes",
+                outcomes.lines() == 0 ? result : outcomes.lastHash(),
+                BallotRepository.LINES_PER_READ,
+                outcomes.lines());
     }
 
     private static ProblemException notPublished(String detail) {

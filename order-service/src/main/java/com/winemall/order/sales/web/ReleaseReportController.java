@@ -170,8 +170,8 @@ class ReleaseReportController {
                     """
                     Accounts for every bottle in the ballot. The log grows as orders change, and the
                     response includes an `ETag`. Fails with `WRONG_STATUS` until the result is
-                    published, or if version 1.0.0 closed the entry list. Returns 404 for other sale
-                    types. See `docs/admission-log.md` for the format.
+                    published. Returns 404 for other sale types. See `docs/admission-log.md` for the
+                    format.
                     """)
     @PermitAll
     @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.EntryDecided;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
@@ -29,7 +28,7 @@ class EntryHistoryWriterTest {
 
     private final RuntimeException outage = new DataAccessResourceFailureException("down");
     private final Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
-    private final List<EntryDecided> stored = new CopyOnWriteArrayList<>();
+    private final List<EntryResult> stored = new CopyOnWriteArrayList<>();
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final EntryHistoryWriter writer = new EntryHistoryWriter(new FailingHistory(), meters);
 
@@ -85,10 +84,10 @@ class EntryHistoryWriterTest {
         assertThat(dropped()).isEqualTo(1);
     }
 
-    private EntryDecided refuseACustomer() {
+    private EntryResult refuseACustomer() {
         var customer = new CustomerId(UUID.randomUUID());
         writer.add(RELEASE, customer, EntryOutcome.SOLD_OUT, NOON);
-        return EntryDecided.withoutOrder(RELEASE, customer, "SOLD_OUT", NOON);
+        return EntryResult.withoutOrder(RELEASE, customer, "SOLD_OUT", NOON);
     }
 
     private double dropped() {
@@ -102,7 +101,7 @@ class EntryHistoryWriterTest {
         }
 
         @Override
-        void add(List<EntryDecided> results) {
+        void add(List<EntryResult> results) {
             var failure = failures.poll();
             if (failure != null) {
                 throw failure;

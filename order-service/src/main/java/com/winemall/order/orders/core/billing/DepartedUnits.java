@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /// The units of an order that are no longer in the shop, because they were handed over or written
 /// off. A count of the stock is compared with them (ADR 88).
@@ -19,7 +18,7 @@ public record DepartedUnits(Order order, List<Adjustment> adjustments) {
     /// time.
     public Map<ProductId, Integer> at(Instant time) {
         boolean hasLeft = order.status().hasLeft();
-        if ((hasLeft && latestHandover().isAfter(time))
+        if ((hasLeft && handedOverAt().isAfter(time))
                 || adjustments.stream()
                         .anyMatch(
                                 it -> !it.removed().isEmpty() && it.requestedAt().isAfter(time))) {
@@ -33,12 +32,11 @@ public record DepartedUnits(Order order, List<Adjustment> adjustments) {
                                 Integer::sum));
     }
 
-    /// A shipment of version 1.0.0 has no time, but is no later than the order's last change.
-    private Instant latestHandover() {
-        var handover = order.handover();
-        return Stream.of(handover.shippedAt(), handover.receivedAt())
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(order.updatedAt());
+    /// An order that has left without a shipment was handed to its customer.
+    private Instant handedOverAt() {
+        var shippedAt = order.handover().shippedAt();
+        return shippedAt != null
+                ? shippedAt
+                : Objects.requireNonNull(order.handover().receivedAt());
     }
 }

@@ -67,7 +67,7 @@ final class OrderState {
 
     @Nullable Shipment shipment;
 
-    /// When its first parcel was recorded. This is null for a shipment of version 1.0.0.
+    /// When its first parcel was recorded. This is null without a shipment.
     @Nullable Instant shippedAt;
 
     /// The order with which the box began; null unless orders travel together. See `BoxRules`.

@@ -83,23 +83,17 @@ public record DisputeRules(Order order, OrderBatch batch) {
     /// hold has neither, which saves the query. The hold need not be `DISPUTE`, because a test
     /// order keeps `TEST_PAYMENT`.
     boolean isOpen() {
-        return order.hold() != null && (isUndecided() || isHeldForReversal());
+        return order.hold() != null && isUndecided();
     }
 
-    /// Returns whether the bank may have reversed money that staff have recorded. Version 1.1.0
-    /// drops an entry's `reversedOn` but keeps the hold, so a hold without a dispute counts, too.
+    /// Returns whether the bank may have reversed money that staff have recorded.
     boolean isHeldForReversal() {
         var offline = order.offlinePayment();
-        return offline != null
-                && (!offline.reversedEntries().isEmpty()
-                        || (order.storedHold() == FulfilmentHold.DISPUTE
-                                && with(DisputeStatus.OPEN).isEmpty()));
+        return offline != null && !offline.reversedEntries().isEmpty();
     }
 
     private boolean isUndecided() {
-        var offline = order.offlinePayment();
-        return (offline != null && !offline.reversedEntries().isEmpty())
-                || !with(DisputeStatus.OPEN).isEmpty();
+        return isHeldForReversal() || !with(DisputeStatus.OPEN).isEmpty();
     }
 
     void updateHold() {

@@ -83,8 +83,9 @@ record VatRules(Order order, OrderBatch batch) {
         return batch.settings.dayOf(bookedAt);
     }
 
-    /// Returns the rate of an order that keeps its own. Version 1.1.0 allowed exports to places
-    /// inside the VAT area, and such an order gets the correct rate instead.
+    /// Returns the rate of an order that keeps its own, unless it is an export whose address is now
+    /// inside the VAT area. The merchant can change the shop's country, and an address in a removed
+    /// zone can get another postal code.
     private VatRate keptRate(@Nullable Fulfilment place, VatRate correct) {
         var agreed = order.conditions().vat();
         var address = place == null ? null : place.address();

@@ -81,7 +81,7 @@ public record Ballot(
     ///
     /// @param item the index of the wine that is being scored or ranked
     /// @param after the last person or score that was handled; empty at the start
-    /// @param place the draw position of that wine's last lot
+    /// @param place the draw position of that wine's last scored lot
     /// @param won the units of that wine that earlier lots have won
     /// @param lines the line count of the file being written
     /// @param previous the hash of the last of these lines
@@ -89,11 +89,7 @@ public record Ballot(
 
     /// @param hash the hash of the list's last line
     /// @param quantities the units of each item that are drawn
-    /// @param receipt the signed hash; absent if version 1.0.0 has taken a step since the closing
+    /// @param receipt the signed hash
     public record ClosedList(
-            String hash,
-            Instant closedAt,
-            int lots,
-            List<Integer> quantities,
-            @Nullable String receipt) {}
+            String hash, Instant closedAt, int lots, List<Integer> quantities, String receipt) {}
 }

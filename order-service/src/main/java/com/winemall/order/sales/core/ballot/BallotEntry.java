@@ -34,8 +34,7 @@ public record BallotEntry(
         return exclusion != null;
     }
 
-    /// Both values are absent if version 1.0.0 has excluded the entry.
-    ///
-    /// @param reason the words of staff, which only the entry's customer gets
-    public record Exclusion(@Nullable String reason, @Nullable Instant at) {}
+    /// @param reason the staff's explanation, which only the entry's customer sees; null once it is
+    ///   erased as personal data
+    public record Exclusion(@Nullable String reason, Instant at) {}
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param score the lowest comes first
 /// @param units the units requested
-/// @param place the 1-based draw position; 0 for a lot scored by version 1.0.0 until it is ranked
+/// @param place the 1-based draw position
 /// @param won the units in the published result
 /// @param granted the units of its order. They differ from `won` if the shop has lost bottles, or
 ///   if the lot was the next one when units came back
@@ -39,9 +39,9 @@ public record BallotLot(
         return item.cancellation() == null ? Math.max(0, won - granted) : 0;
     }
 
-    public BallotLot ranked(int rank, int prize) {
+    public BallotLot winning(int prize) {
         return new BallotLot(
-                itemId, score, customerId, units, acceptsFewer, rank, prize, prize, false, null);
+                itemId, score, customerId, units, acceptsFewer, place, prize, prize, false, null);
     }
 
     public BallotLot granting(int quantity) {

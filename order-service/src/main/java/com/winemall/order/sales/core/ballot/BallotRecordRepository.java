@@ -28,7 +28,7 @@ public interface BallotRecordRepository {
 
     void store(OutcomeFile outcomes);
 
-    /// Returns empty until the list has closed, and if version 1.0.0 has closed it.
+    /// Returns empty until the list has closed.
     Optional<OutcomeFile> outcomes();
 
     /// Returns entries that are not withdrawn, in the order of their persons.
@@ -44,16 +44,13 @@ public interface BallotRecordRepository {
 
     void append(BallotFileKind file, List<String> lines);
 
-    /// Stores the lots of the next places, or only the place of a lot that exists. Each entry that
-    /// asks for the wine and is neither withdrawn nor excluded has a lot, whose score is the
-    /// [Lottery#hash(String)] of `seed:person`.
+    /// Stores the lots of the next places. Each entry that asks for the wine and is neither
+    /// withdrawn nor excluded has a lot, whose score is the [Lottery#hash(String)] of
+    /// `seed:person`.
     ///
     /// @param position the wine's 0-based index in an entry's units
     /// @return how many lots were stored
     int scoreLots(SaleId item, int position, String seed, int afterPlace, int max);
-
-    /// Only version 1.0.0 stores such lots.
-    boolean hasLotsWithoutPlace(SaleId item);
 
     /// Inserts or replaces lots.
     void storeLots(List<BallotLot> lots);

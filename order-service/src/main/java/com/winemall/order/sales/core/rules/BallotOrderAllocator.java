@@ -25,6 +25,8 @@ final class BallotOrderAllocator {
     private final BallotRecordRepository records;
     private final int pageSize;
     private final List<Integer> unwanted;
+
+    /// Empty until the result is published. No units are handed out before that.
     private final Optional<BallotOutcomePublisher> outcomes;
 
     BallotOrderAllocator(
@@ -78,13 +80,13 @@ final class BallotOrderAllocator {
     private int freeUnits(LockedSale item) {
         var claims = records.claimsOn(item.id);
         int unclaimed = unitsOf(item) - claims.ordered() - claims.awaitingOrders();
-        int published = outcomes.map(it -> it.freeUnits(item)).orElse(unclaimed);
+        int published = outcomes.orElseThrow().freeUnits(item);
         return Math.max(-claims.awaitingOrders(), Math.min(unclaimed, published));
     }
 
     private void store(List<BallotLot> decided) {
         records.storeLots(decided);
-        outcomes.ifPresent(it -> it.decided(decided));
+        outcomes.orElseThrow().decided(decided);
     }
 
     /// The last places lose the units that the shop has lost since the list closed.

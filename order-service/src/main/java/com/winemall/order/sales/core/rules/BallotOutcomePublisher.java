@@ -63,7 +63,7 @@ final class BallotOutcomePublisher {
     /// Writes the lines for all that has happened since the ballot's last transaction. Call
     /// [#store] at the end of this one.
     ///
-    /// @return empty before the result is published, and if version 1.0.0 has closed the list
+    /// @return empty before the result is published
     static Optional<BallotOutcomePublisher> caughtUp(
             LockedOffer offer, @Nullable String resultHash) {
         var records = offer.first().records.ballot();
@@ -72,10 +72,10 @@ final class BallotOutcomePublisher {
         if (resultHash == null) {
             return Optional.empty();
         }
-        var outcomes =
-                records.outcomes().map(it -> new BallotOutcomePublisher(offer, it, resultHash));
-        outcomes.ifPresent(it -> it.catchUp(records.followedLots()));
-        return outcomes;
+        var publisher =
+                new BallotOutcomePublisher(offer, records.outcomes().orElseThrow(), resultHash);
+        publisher.catchUp(records.followedLots());
+        return Optional.of(publisher);
     }
 
     private void catchUp(List<FollowedLot> all) {
@@ -84,14 +84,8 @@ final class BallotOutcomePublisher {
             free[positionOf(it.lot())] -= it.outcome().held() + it.outcome().writtenOff();
         }
         for (var item : offer.items()) {
-            var lots = all.stream().filter(it -> it.lot().itemId().equals(item.id)).toList();
-            lots.forEach(this::followOrder);
+            all.stream().filter(it -> it.lot().itemId().equals(item.id)).forEach(this::followOrder);
             followWine(item);
-            // These two find something only after a step that an instance of version 1.0.0 took.
-            lots.reversed().stream()
-                    .filter(it -> it.lot().granted() < it.outcome().held())
-                    .forEach(this::followDecision);
-            lots.forEach(this::followDecision);
             shelve(item);
         }
     }
@@ -104,14 +98,10 @@ final class BallotOutcomePublisher {
 
     /// Writes the lines for lots that the ballot has just decided about, in this order.
     void decided(List<BallotLot> lots) {
-        lots.forEach(lot -> followDecision(lot, now));
+        lots.forEach(this::followDecision);
     }
 
-    private void followDecision(FollowedLot it) {
-        followDecision(it.lot(), it.order() == null ? now : it.order().placedAt());
-    }
-
-    private void followDecision(BallotLot lot, Instant orderedAt) {
+    private void followDecision(BallotLot lot) {
         var before = outcomeOf(lot);
         if (before.stage() != Stage.DRAWN) {
             return;
@@ -127,7 +117,7 @@ final class BallotOutcomePublisher {
         }
         if (lot.orderId() != null) {
             stage = Stage.ORDERED;
-            write(orderedAt, lot, Event.ORDERED.of(lot.granted()));
+            write(now, lot, Event.ORDERED.of(lot.granted()));
         }
         remember(lot, LotOutcome.withoutOrder(stage, lot.granted()));
     }

@@ -144,8 +144,7 @@ public final class LockedBallot {
         records.append(BallotFileKind.LIST, file.added());
     }
 
-    /// Sends the signed hash to the entrants, at the pace of [#tell]. This is no step of its own,
-    /// because version 1.0.0 could not read a ballot in such a step.
+    /// Sends the signed hash to the entrants, at the pace of [#tell].
     private void announceList() {
         var entries = records.entries(cursor.after(), sizes.notices());
         if (entries.isEmpty()) {
@@ -153,9 +152,6 @@ public final class LockedBallot {
             return;
         }
         var closed = Objects.requireNonNull(list);
-        var receipt =
-                Objects.requireNonNullElseGet(
-                        closed.receipt(), () -> signer.sign(first.id, closed.hash()));
         for (var entry : entries) {
             if (!isCancelled(entry)) {
                 first.effects
@@ -168,7 +164,7 @@ public final class LockedBallot {
                                         first.plan.name(),
                                         closed.hash(),
                                         terms.drawAt(),
-                                        receipt,
+                                        closed.receipt(),
                                         first.now));
             }
         }
@@ -186,9 +182,6 @@ public final class LockedBallot {
         }
     }
 
-    /// Version 1.0.0 scores person by person and stores no places. Its position in `after` is kept,
-    /// so that a draw ends although both versions take turns. Each of its steps resets `item` and
-    /// `place`, so the places that it has overwritten are stored again.
     private void score() {
         if (cursor.item() == offer.items().size()) {
             begin(Step.RANKING);
@@ -201,9 +194,8 @@ public final class LockedBallot {
                 records.scoreLots(item.id, cursor.item(), seed, cursor.place(), sizes.scores());
         cursor =
                 scored < sizes.scores()
-                        ? new Cursor(cursor.item() + 1, cursor.after(), 0, 0, 0, "")
-                        : new Cursor(
-                                cursor.item(), cursor.after(), cursor.place() + scored, 0, 0, "");
+                        ? new Cursor(cursor.item() + 1, "", 0, 0, 0, "")
+                        : new Cursor(cursor.item(), "", cursor.place() + scored, 0, 0, "");
     }
 
     /// The result depends only on the published list, the secret and the beacon.
@@ -223,30 +215,24 @@ public final class LockedBallot {
     private void rank(LockedSale item, int quantity, BallotFile file) {
         var lots = records.lots(item.id, cursor.after(), sizes.lots());
         var atLimit = orders.whoWonEnough(lots);
-        int place = cursor.place();
         int won = cursor.won();
-        List<BallotLot> changed = new ArrayList<>();
+        List<BallotLot> winners = new ArrayList<>();
         for (var lot : lots) {
             int units = atLimit.contains(lot.customerId()) ? 0 : lot.takesOf(quantity - won);
-            var ranked = lot.ranked(++place, units);
-            if (!ranked.equals(lot)) {
-                changed.add(ranked);
-            }
             if (units > 0) {
                 won += units;
-                file.addWin(item.plan.productId(), ranked);
+                winners.add(lot.winning(units));
+                file.addWin(item.plan.productId(), winners.getLast());
             }
         }
-        records.storeLots(changed);
-        boolean isFinished =
-                lots.isEmpty() || (won == quantity && !records.hasLotsWithoutPlace(item.id));
+        records.storeLots(winners);
         cursor =
-                isFinished
+                lots.isEmpty() || won == quantity
                         ? new Cursor(cursor.item() + 1, "", 0, 0, file.lines(), file.lastHash())
                         : new Cursor(
                                 cursor.item(),
                                 lots.getLast().score(),
-                                place,
+                                0,
                                 won,
                                 file.lines(),
                                 file.lastHash());

@@ -718,21 +718,6 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_reversal_hold_still_blocks_payouts_after_version_1_1_0_has_dropped_its_date() {
-        paid();
-        receive(1_000);
-        var refund = new AdjustOrder(List.of(), TOTAL - REST, "late", null, false);
-
-        stored.then(it -> it.order().setHold(FulfilmentHold.DISPUTE));
-
-        record(entry(Kind.GIVEN_BACK, 1_000), true).assertUnchanged();
-        stored.then(it -> it.adjustments().refund(refund)).assertUnchanged();
-        stored.then(it -> it.offlinePayment().releaseReversalHold());
-        record(entry(Kind.GIVEN_BACK, 1_000), false);
-        assertMoney(PREPARING, 0, 0);
-    }
-
-    @Test
     void a_reversal_hold_outlasts_the_withdrawal_of_another_entry() {
         var reversed = paidAndRefundedInPart();
         var other = receive(1_000);

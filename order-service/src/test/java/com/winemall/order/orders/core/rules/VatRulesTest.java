@@ -189,7 +189,7 @@ class VatRulesTest {
     }
 
     @Test
-    void an_earlier_export_inside_the_vat_area_is_taxed_when_it_is_paid_even_if_its_zone_is_gone() {
+    void an_export_inside_the_vat_area_is_taxed_when_it_is_paid_even_if_its_zone_is_gone() {
         var it = unpaid(SEOUL);
         it.order.agree(it.order.conditions().with(FALSE_EXPORT));
         it.fulfilment = sendingTo(zone("JP", EXPORT));

@@ -123,34 +123,6 @@ class BallotTest {
     }
 
     @Test
-    void lots_that_version_1_0_0_has_scored_get_their_places_also_after_the_last_bottle() {
-        open(1);
-        IntStream.range(0, 6).forEach(i -> enter(i, false, 1));
-        runTo(Step.RANKING);
-        tables.lots.replaceAll((_, lot) -> lot.place() % 4 == 1 ? lot.ranked(0, 0) : lot);
-
-        runTo(Step.SERVING);
-
-        assertThat(ordered()).containsExactly("0:[1]");
-        assertThat(tables.of(ID)).extracting(BallotLot::place).containsExactly(1, 2, 3, 4, 5, 6);
-    }
-
-    @Test
-    void the_scoring_begins_again_after_a_step_of_version_1_0_0_and_keeps_its_position() {
-        open(1);
-        IntStream.range(0, 3).forEach(i -> enter(i, false, 1));
-        runTo(Step.SCORING);
-        var list = step().list();
-        var cursor = new Ballot.Cursor(0, tables.entries.firstKey(), 0, 0, 0, "");
-        tables.lots.replaceAll((_, lot) -> lot.ranked(0, 0));
-        tables.store(new Ballot(Step.SCORING, DRAW, cursor, list, ROUND, null, List.of()));
-
-        assertThat(step().cursor().after()).isEqualTo(cursor.after());
-        assertThat(step().cursor().after()).isEqualTo(cursor.after());
-        assertThat(tables.of(ID)).extracting(BallotLot::place).containsExactly(1, 2, 3);
-    }
-
-    @Test
     void both_files_are_chained_and_have_all_that_the_draw_depends_on() {
         winsMax = 1;
         open(2);
@@ -476,60 +448,6 @@ class BallotTest {
 
         assertThat(newOutcomes())
                 .containsExactly("CANCELLED #2 2 STAFF", "CLOSED 0 CALLED_OFF", "SHELVED 2");
-    }
-
-    @Test
-    void the_outcomes_catch_up_with_a_step_that_version_1_0_0_has_taken() {
-        open(1);
-        enter(0, false, 1);
-        enter(1, false, 1);
-        runTo(Step.SERVING);
-        var file = tables.outcomeFile;
-        tables.outcomeFile = null;
-        lapse(0);
-        tables.outcomeFile = file;
-
-        step();
-
-        assertThat(newOutcomes())
-                .containsExactly("ORDERED #1 1", "LAPSED #1 1", "PASSED_ON #2 1", "ORDERED #2 1");
-    }
-
-    @Test
-    void bottles_that_version_1_0_0_has_taken_back_are_published_from_the_last_place_upwards() {
-        open(4);
-        IntStream.range(0, 4).forEach(i -> enter(i, false, 1));
-        runTo(Step.ORDERING);
-        var file = tables.outcomeFile;
-        tables.outcomeFile = null;
-        then(it -> it.first().shrinkage = it.first().shrinkage.soldAtCounter(2));
-        runTo(Step.SERVING);
-        tables.outcomeFile = file;
-
-        step();
-
-        assertThat(newOutcomes())
-                .containsExactly(
-                        "SOLD_AT_COUNTER 2",
-                        "TAKEN_BACK #4 1",
-                        "TAKEN_BACK #3 1",
-                        "ORDERED #1 1",
-                        "ORDERED #2 1");
-    }
-
-    @Test
-    void a_ballot_whose_list_version_1_0_0_has_closed_goes_on_without_outcomes() {
-        open(1);
-        enter(0, false, 1);
-        enter(1, false, 1);
-        runTo(Step.LISTED);
-        tables.outcomeFile = null;
-
-        runTo(Step.SERVING);
-        lapse(0);
-
-        assertThat(ordered()).containsExactly("0:[1]", "1:[1]");
-        assertThat(tables.outcomes).isEmpty();
     }
 
     @Test

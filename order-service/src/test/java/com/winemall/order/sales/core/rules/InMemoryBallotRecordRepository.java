@@ -130,11 +130,6 @@ final class InMemoryBallotRecordRepository implements BallotRecordRepository {
     }
 
     @Override
-    public boolean hasLotsWithoutPlace(SaleId item) {
-        return of(item).anyMatch(it -> it.place() == 0);
-    }
-
-    @Override
     public void storeLots(List<BallotLot> changed) {
         changed.forEach(it -> lots.put(it.score(), it));
     }

@@ -1,33 +1,25 @@
-package com.winemall.contracts.order;
+package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The result of a customer's entry to a sale.
+/// The result of a customer's entry to a sale, for the entry history.
 ///
 /// @param outcome the outcome returned to the customer, such as ADMITTED or SOLD_OUT
 /// @param number the 1-based position among the admitted customers
-@WireName("EntryDecided")
-public record EntryDecided(
+record EntryResult(
         SaleId saleId,
         CustomerId customerId,
         String outcome,
         @Nullable OrderId orderId,
         @Nullable Long number,
-        Instant decidedAt)
-        implements Message {
-    @Override
-    public String key() {
-        return saleId.toString();
-    }
+        Instant decidedAt) {
 
-    public static EntryDecided withoutOrder(
+    static EntryResult withoutOrder(
             SaleId saleId, CustomerId customerId, String outcome, Instant decidedAt) {
-        return new EntryDecided(saleId, customerId, outcome, null, null, decidedAt);
+        return new EntryResult(saleId, customerId, outcome, null, null, decidedAt);
     }
 }
