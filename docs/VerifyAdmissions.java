@@ -18,7 +18,7 @@ void main(String[] arguments) throws Exception {
     require(field(end, "admitted").equals("" + admissions.size()), "lines are missing");
 
     var secret = field(end, "lotterySecret");
-    var lotteryHash = secret.isEmpty() ? "" : sha256(secret);
+    var lotteryHash = sha256(secret);
     require(lotteryHash.equals(field(end, "lotteryHash")), "the lottery's secret has another hash");
     require(
             arguments.length % 2 == 0 || lotteryHash.equals(arguments[arguments.length - 1]),
@@ -62,8 +62,6 @@ void checkHashes(String event, List<String> lines) throws Exception {
 
 /// Each wine has its own waitlist. So the order holds among the admissions of each wine, and among
 /// all that did not wait.
-///
-/// @param secret empty for an event from before there were secrets
 void checkOrder(List<String> admissions, String secret) throws Exception {
     long number = 0;
     Map<Object, String> lastOf = new HashMap<>();
@@ -163,7 +161,7 @@ boolean isBetter(String person, String other, String secret) throws Exception {
 }
 
 String lot(String person, String secret) throws Exception {
-    return secret.isEmpty() ? person : sha256(secret + ":" + person);
+    return sha256(secret + ":" + person);
 }
 
 List<String> having(List<String> lines, String name, String value) {

@@ -2,6 +2,8 @@ import { expect, test } from "vitest";
 import { verifyPlace } from "../../main/web/storefront/release/verifyPlace";
 
 const START = "2026-01-01T10:00:00Z";
+/** With this secret, the lot of "worse" ranks behind the others. */
+const SECRET = "secret";
 const at = (second: number) => `2026-01-01T10:00:0${second}Z`;
 const bytes = (text: string) => new TextEncoder().encode(text);
 const hash = async (text: string) =>
@@ -12,7 +14,8 @@ const wines = (...items: number[]) => ({ items, units: items.reduce((sum, it) =>
 
 async function chained(lines: object[], count: string) {
   const texts: string[] = [];
-  for (const line of [...lines, { [count]: lines.length }]) {
+  const end = { [count]: lines.length, lotteryHash: await hash(SECRET), lotterySecret: SECRET };
+  for (const line of [...lines, end]) {
     texts.push(JSON.stringify({ ...line, previous: await hash(texts.at(-1) ?? "event") }));
   }
   return texts.join("\n");
@@ -21,7 +24,8 @@ async function chained(lines: object[], count: string) {
 async function verdict(claims: object, admissions: object[], lots: object[] = []) {
   const es256 = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
   const keys = await crypto.subtle.generateKey(es256, true, ["sign", "verify"]);
-  const signed = [{}, { ...claims, pool: "event", sub: "me" }]
+  const lotteryHash = await hash(SECRET);
+  const signed = [{}, { ...claims, pool: "event", sub: "me", lotteryHash }]
     .map((it) => btoa(JSON.stringify(it)))
     .join(".");
   const signature = new Uint8Array(await crypto.subtle.sign(es256, keys.privateKey, bytes(signed)));
@@ -30,7 +34,7 @@ async function verdict(claims: object, admissions: object[], lots: object[] = []
     `${signed}.${btoa(String.fromCharCode(...signature))}`,
     await chained(admissions, "admitted"),
     [await crypto.subtle.exportKey("jwk", keys.publicKey)],
-    undefined,
+    lotteryHash,
     () => chained(lots, "lots"),
   );
   return result.isRight || result.because;

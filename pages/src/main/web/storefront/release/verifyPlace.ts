@@ -26,8 +26,8 @@ type Lot = {
 type End = {
   admitted?: number;
   lots?: number;
-  lotteryHash?: string;
-  lotterySecret?: string;
+  lotteryHash: string;
+  lotterySecret: string;
   previous: string;
 };
 
@@ -38,7 +38,7 @@ type Claims = Partial<Admission> & {
   acceptsFewer?: boolean;
   pool: string;
   sub: string;
-  lotteryHash?: string;
+  lotteryHash: string;
 };
 
 export type Verdict =
@@ -84,12 +84,12 @@ function sortable(instant: string) {
  * that the lottery gave them. Each wine has its own waitlist, so this holds among the admissions of
  * each wine, and among all that did not wait.
  */
-async function isInOrder(admissions: Omit<Admission, "previous">[], secret: string | undefined) {
+async function isInOrder(admissions: Omit<Admission, "previous">[], secret: string) {
   let lastNumber = 0;
   const lastRanks = new Map<number | "at once", string>();
   for (const admission of admissions) {
     const { number, arrivedAt, admittedAt, person } = admission;
-    const rank = sortable(arrivedAt) + (secret ? await sha256(`${secret}:${person}`) : person);
+    const rank = sortable(arrivedAt) + (await sha256(`${secret}:${person}`));
     const wines = unitsOf(admission).flatMap((units, wine) => (units ? [wine] : []));
     for (const group of arrivedAt === admittedAt ? [...wines, "at once" as const] : wines) {
       if (rank <= (lastRanks.get(group) ?? "")) return false;
@@ -106,7 +106,7 @@ async function verifyLot(
   claims: Claims,
   list: string,
   admissions: Admission[],
-  secret: string | undefined,
+  secret: string,
 ): Promise<Verdict> {
   const { pool, sub, drawAt, acceptsFewer } = claims;
   const lines = list.trimEnd().split("\n");
@@ -169,7 +169,7 @@ export async function verifyPlace(
   if (!(await isWhole(lines, event, "admitted")) || !(await isInOrder(admissions, lotterySecret))) {
     return { isRight: false, because: "LOG_CHANGED" };
   }
-  const revealed = lotterySecret && (await sha256(lotterySecret));
+  const revealed = await sha256(lotterySecret);
   if ([lotteryHash, claims.lotteryHash, announced].some((hash) => hash !== revealed)) {
     return { isRight: false, because: "OTHER_LOTTERY" };
   }

@@ -220,7 +220,7 @@ class OfflinePaymentIT {
         chosen(order, "AT_PICKUP", shop.customer);
     }
 
-    /// Version 1.0.0 has made such orders.
+    /// Another payment method does not lengthen the hold.
     @Test
     void an_unconfirmed_customer_who_has_the_longer_hold_can_still_change_the_method() {
         var order = shop.accepted();
