@@ -613,7 +613,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/product.replenishments"
-    summary: Sends a failed request to the dead-letter queue. Version 1 also sends new ones.
+    summary: Sends a failed request to the dead-letter queue.
     tags:
       - name: product-service
   product-service.receive.product.replenishments:

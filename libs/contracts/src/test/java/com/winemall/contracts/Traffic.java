@@ -192,7 +192,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             "Failed supplier requests.",
                             sends(
                                     "product-service",
-                                    "Sends a failed request to the dead-letter queue. Version 1 also sends new ones.",
+                                    "Sends a failed request to the dead-letter queue.",
                                     RequestReplenishment.class),
                             receives(
                                     "product-service",
