@@ -512,7 +512,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.outcomes"
-    summary: Sends emails about acceptance and cancellation.
+    summary: Sends payment requests and cancellation emails.
     tags:
       - name: notification-service
     messages:
@@ -749,7 +749,7 @@ components:
   messages:
     OrderPlaced:
       name: OrderPlaced
-      description: A customer placed an order. The saga decides whether it is accepted.
+      description: A customer placed an order. The saga decides whether it can be paid.
       headers:
         type: object
         properties:
@@ -792,7 +792,7 @@ components:
           paymentWindow:
             type: string
             format: duration
-            description: the time to pay after the order is accepted
+            description: the time to pay, counted from the payment request
           reservationWindow:
             type: string
             format: duration

@@ -25079,7 +25079,7 @@ components:
           description: The event type.
           enum:
           - order.waiting
-          - order.accepted
+          - order.payment_requested
           - order.updated
           - order.ready
           - order.collected

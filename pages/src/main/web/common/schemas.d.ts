@@ -2963,7 +2963,7 @@ export interface components {
         OrderWebhook: {
             data: components["schemas"]["AboutOrder"];
             timestamp: string;
-            type: "order.waiting" | "order.accepted" | "order.updated" | "order.ready" | "order.collected" | "order.shipped" | "order.delivered" | "order.canceled";
+            type: "order.waiting" | "order.payment_requested" | "order.updated" | "order.ready" | "order.collected" | "order.shipped" | "order.delivered" | "order.canceled";
         };
         OwnAllocation: {
             calledOff?: string;

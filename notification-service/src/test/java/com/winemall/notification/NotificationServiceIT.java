@@ -197,7 +197,7 @@ class NotificationServiceIT {
                 .contains("주문 당시 합계: 170,000원");
         assertThat(mail.html()).contains("김하늘 고객님, 안녕하세요.", "170,000원");
         var listed = awaitListed(order, "SENT");
-        assertThat(listed.at("/kind").asString()).isEqualTo("ORDER_ACCEPTED");
+        assertThat(listed.at("/kind").asString()).isEqualTo("PAYMENT_REQUEST");
         assertThat(listed.at("/recipient").asString()).isEqualTo(address);
         assertThat(listed.at("/language").asString()).isEqualTo("ko");
         assertThat(listed.at("/subject").asString()).isEqualTo(mail.subject());
@@ -645,7 +645,7 @@ class NotificationServiceIT {
             await().until(() -> receiver.calls.size() == 3);
 
             assertThat(call.isSignedWith(secret, TestClock.RUNNING)).isTrue();
-            assertThat(call.body()).contains("order.accepted", order.toString());
+            assertThat(call.body()).contains("order.payment_requested", order.toString());
             assertThat(JSON.readTree(call.body()).get("data").propertyNames())
                     .containsExactly("orderId", "orderNumber");
             assertThat(text("/api/webhooks")).contains("Books").doesNotContain(secret);
@@ -1173,7 +1173,7 @@ class NotificationServiceIT {
         await().untilAsserted(() ->
                 assertThat(text("/actuator/prometheus"))
                         .containsPattern(
-                                "winemall_mail_doubtful_total\\{kind=\"ORDER_ACCEPTED\","
+                                "winemall_mail_doubtful_total\\{kind=\"PAYMENT_REQUEST\","
                                         + "[^}]*} 1\\.0")
                         .containsPattern("winemall_mail_in_doubt\\{[^}]*} 1\\.0"));
         assertThat(SES.requestsTo(address)).hasSize(1);
@@ -1259,7 +1259,7 @@ class NotificationServiceIT {
         assertThat(first.at("/page").toString())
                 .isEqualTo("{\"number\":0,\"size\":1,\"totalElements\":2,\"totalPages\":2}");
         assertThat(first.at("/content/0/kind").asString()).isEqualTo("ORDER_CANCELED");
-        assertThat(second.at("/content/0/kind").asString()).isEqualTo("ORDER_ACCEPTED");
+        assertThat(second.at("/content/0/kind").asString()).isEqualTo("PAYMENT_REQUEST");
         var behind = byRecipient("&after=" + first.at("/content/0/id").asString());
         assertThat(list(behind).get("content")).isEqualTo(second.get("content"));
         assertThat(list(byRecipient("&status=FAILED")).at("/content").size()).isZero();
@@ -1385,7 +1385,7 @@ class NotificationServiceIT {
         await().until(
                         () ->
                                 jdbc.sql(
-                                                "select facts ->> 'paymentDueAt' from mail where cause = ? and kind = 'ORDER_ACCEPTED'")
+                                                "select facts ->> 'paymentDueAt' from mail where cause = ? and kind = 'PAYMENT_REQUEST'")
                                         .param(order.toString())
                                         .query(String.class)
                                         .single(),
@@ -1432,7 +1432,7 @@ class NotificationServiceIT {
         await().untilAsserted(() ->
                 assertThat(text("/actuator/prometheus"))
                         .containsPattern(
-                                "winemall_mail_sent_total\\{kind=\"ORDER_ACCEPTED\","
+                                "winemall_mail_sent_total\\{kind=\"PAYMENT_REQUEST\","
                                         + "[^}]*} [1-9]")
                         .contains("winemall_mail_failed_total{")
                         .contains("winemall_mail_waiting{kind=\"OUT_OF_STOCK\"")

@@ -139,7 +139,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     OrderOutcome.class),
                             receives(
                                     "notification-service",
-                                    "Sends emails about acceptance and cancellation.",
+                                    "Sends payment requests and cancellation emails.",
                                     OrderCompleted.class,
                                     OrderCanceled.class)),
                     on(

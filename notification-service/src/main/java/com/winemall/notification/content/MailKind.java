@@ -8,12 +8,12 @@ import java.util.Set;
 /// Every kind of mail. A further one needs a constant here, its [MailContent], and a template in
 /// each language.
 public enum MailKind {
-    ORDER_ACCEPTED(OrderMail.OrderAccepted.class),
+    PAYMENT_REQUEST(OrderMail.PaymentRequest.class),
     OUT_OF_STOCK(OrderMail.OutOfStock.class),
     ORDER_CANCELED(OrderMail.OrderCanceled.class),
     REPLACEMENT_CANCELED(OrderMail.ReplacementCanceled.class),
     ORDER_TIMED_OUT(OrderMail.OrderTimedOut.class),
-    RESERVATION_SERVED(OrderMail.OrderAccepted.class),
+    RESERVATION_SERVED(OrderMail.PaymentRequest.class),
     EVENT_CALLED_OFF(OfferMail.SaleCancelled.class),
     QUEUE_JOINED(OfferMail.QueueJoined.class),
     QUEUE_CLOSED(OfferMail.QueueClosed.class),
@@ -154,7 +154,7 @@ public enum MailKind {
         return MailContent.AboutOrder.class.isAssignableFrom(contentType);
     }
 
-    /// File name of its template without the extension: `order-accepted`.
+    /// File name of its template without the extension: `payment-request`.
     public String templateName() {
         var shown =
                 switch (this) {

@@ -24,7 +24,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// @param timeToPay the time that was left when the mail was written; absent if the customer
     ///   has just ordered
     /// @param won true if the order was won in a ballot, and otherwise absent
-    record OrderAccepted(
+    record PaymentRequest(
             OrderId orderId,
             List<Line> lines,
             @Nullable CouponCode couponCode,
@@ -37,21 +37,21 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             @Nullable Boolean won)
             implements OrderMail {
 
-        public OrderAccepted {
+        public PaymentRequest {
             lines = List.copyOf(lines);
         }
 
         @Override
         public MailKind kind() {
-            return queued ? MailKind.RESERVATION_SERVED : MailKind.ORDER_ACCEPTED;
+            return queued ? MailKind.RESERVATION_SERVED : MailKind.PAYMENT_REQUEST;
         }
 
         /// Adds the time that is left to pay if the customer may be away, because the order was
         /// backordered or the payment window is long.
-        public OrderAccepted writtenAt(Instant now) {
+        public PaymentRequest writtenAt(Instant now) {
             var left = Duration.between(now, paymentDueAt);
             return left.isPositive() && (queued || QuietHours.isLong(left))
-                    ? new OrderAccepted(
+                    ? new PaymentRequest(
                             orderId,
                             lines,
                             couponCode,

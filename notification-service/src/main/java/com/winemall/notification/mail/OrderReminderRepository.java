@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class OrderReminderRepository implements RetentionPolicyProvider {
 
     /// The kinds that say "Please complete your payment", as an SQL list.
-    private static final String REQUESTS_TO_PAY = "'ORDER_ACCEPTED', 'RESERVATION_SERVED'";
+    private static final String REQUESTS_TO_PAY = "'PAYMENT_REQUEST', 'RESERVATION_SERVED'";
 
     /// By then no message about a settled cause is still on its way.
     private static final Duration SETTLED_KEPT_FOR = Duration.ofDays(1);
@@ -152,7 +152,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
         extend(
                 "paymentDueAt",
                 List.of(
-                        MailKind.ORDER_ACCEPTED,
+                        MailKind.PAYMENT_REQUEST,
                         MailKind.RESERVATION_SERVED,
                         MailKind.PAYMENT_REMINDER,
                         MailKind.DIRECT_PAYMENT_REMINDER),

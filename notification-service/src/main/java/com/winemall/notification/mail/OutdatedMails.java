@@ -16,7 +16,7 @@ public final class OutdatedMails {
             "'ORDER_PAID', 'ORDER_CANCELED', 'ORDER_TIMED_OUT', 'OUT_OF_STOCK'";
 
     /// The kinds about orders that are checked before they are sent, as an SQL list.
-    /// `ORDER_ACCEPTED` is checked too, unless it announces a ballot win. [OrderReminderRepository]
+    /// `PAYMENT_REQUEST` is checked too, unless it announces a ballot win. [OrderReminderRepository]
     /// withdraws the other payment requests.
     public static final String CHECKED_KINDS = BEFORE_PICKUP + ", " + HOW_TO_PAY;
 
@@ -30,7 +30,7 @@ public final class OutdatedMails {
     /// confirmation of its mistaken payment.
     private static final String OUTDATES_REQUEST_TO_PAY =
             """
-            (earlier.kind in (%s, 'ORDER_ACCEPTED', 'RESERVATION_SERVED', 'PAYMENT_REMINDER',
+            (earlier.kind in (%s, 'PAYMENT_REQUEST', 'RESERVATION_SERVED', 'PAYMENT_REMINDER',
                               'DIRECT_PAYMENT_REMINDER')
              or earlier.kind = 'MONEY_RECORDED' and earlier.facts ->> 'missing' is not null
              or earlier.kind = 'ORDER_PAID' and later.kind = 'PAYMENT_INSTRUCTIONS')

@@ -94,7 +94,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         var deadlines = missedDeadlines(outcomes);
         List<Mail> wanted = new ArrayList<>();
         Map<MailId, OrderCanceled> outOfStock = new HashMap<>();
-        Map<MailId, OrderId> accepted = new HashMap<>();
+        Map<MailId, OrderId> paymentRequests = new HashMap<>();
         Set<String> settled = new HashSet<>();
         for (var outcome : outcomes) {
             var content = OutcomeMailFactory.contentOf(outcome, deadlines.get(outcome.orderId()));
@@ -104,13 +104,13 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
             var mail =
                     mail(
                             outcome,
-                            content instanceof OrderMail.OrderAccepted it
+                            content instanceof OrderMail.PaymentRequest it
                                     ? it.writtenAt(clock.instant())
                                     : content,
                             scheduleOf(outcome));
             wanted.add(mail);
             if (outcome instanceof OrderCompleted completed) {
-                accepted.put(mail.id(), completed.orderId());
+                paymentRequests.put(mail.id(), completed.orderId());
                 reminder(completed).ifPresent(wanted::add);
             } else if (outcome instanceof OrderCanceled canceled
                     && content instanceof OrderMail.OutOfStock) {
@@ -124,11 +124,11 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         var written = mails.write(wanted);
         winners.watch(wanted.stream().filter(it -> written.contains(it.id())).toList());
         outOfStock.keySet().retainAll(written);
-        accepted.keySet().retainAll(written);
+        paymentRequests.keySet().retainAll(written);
         // The order of these calls avoids a deadlock: restocks also lock products before
         // subscriptions.
         notices.outOfStock(outOfStock.values());
-        notices.ordered(only(OrderCompleted.class, outcomes), Set.copyOf(accepted.values()));
+        notices.ordered(only(OrderCompleted.class, outcomes), Set.copyOf(paymentRequests.values()));
         reminders.settle(settled);
     }
 

@@ -6,7 +6,7 @@ import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.content.OrderMail.OrderAccepted;
+import com.winemall.notification.content.OrderMail.PaymentRequest;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ final class OutcomeMailFactory {
             case OrderOutcome.OrderCompleted completed ->
                     // An order with nothing to pay needs no such mail, because the mail that it is
                     // paid follows.
-                    completed.total() == 0 ? null : accepted(completed);
+                    completed.total() == 0 ? null : paymentRequest(completed);
             case OrderOutcome.OrderCanceled canceled -> ended(canceled, missed);
             case OrderOutcome.OrderAwaitingStock waiting ->
                     new OfferMail.QueueJoined(
@@ -39,8 +39,8 @@ final class OutcomeMailFactory {
         return new OrderMail.PaymentReminder(completed.orderId(), completed.paymentDueAt());
     }
 
-    private static MailContent accepted(OrderOutcome.OrderCompleted completed) {
-        return new OrderAccepted(
+    private static MailContent paymentRequest(OrderOutcome.OrderCompleted completed) {
+        return new PaymentRequest(
                 completed.orderId(),
                 OrderMailFactory.lines(completed.lines()),
                 completed.couponCode(),

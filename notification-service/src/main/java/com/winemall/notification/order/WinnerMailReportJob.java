@@ -40,7 +40,7 @@ class WinnerMailReportJob implements PollingJob {
         var wins =
                 written.stream()
                         .filter(it ->
-                                it.content() instanceof OrderMail.OrderAccepted order
+                                it.content() instanceof OrderMail.PaymentRequest order
                                         && order.won() != null)
                         .toList();
         if (!wins.isEmpty()) {

@@ -52,7 +52,7 @@ public class OrderWebhookPublisher {
             // first one counts.
             case OrderOutcome.OrderAwaitingStock _ ->
                     new Cause(outcome.orderId(), 0, at).order(WebhookType.ORDER_WAITING);
-            case OrderOutcome.OrderCompleted _ -> cause.order(WebhookType.ORDER_ACCEPTED);
+            case OrderOutcome.OrderCompleted _ -> cause.order(WebhookType.ORDER_PAYMENT_REQUESTED);
             case OrderOutcome.OrderCanceled it -> cause.canceled(it.reason());
             case OrderOutcome.OrderStockCommitted _, OrderOutcome.OrderStockReduced _ -> null;
         };

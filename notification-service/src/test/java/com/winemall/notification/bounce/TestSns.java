@@ -96,7 +96,7 @@ public final class TestSns {
         {"eventType":"Bounce",
          "bounce":{"bounceType":"%s","bounceSubType":"General",
                    "bouncedRecipients":[{"emailAddress":"%s","status":"5.1.1"}]},
-         "mail":{"messageId":"ses-1","tags":{"mail-id":["%s"],"kind":["ORDER_ACCEPTED"]}},
+         "mail":{"messageId":"ses-1","tags":{"mail-id":["%s"],"kind":["PAYMENT_REQUEST"]}},
          "somethingNew":{}}
         """
                 .formatted(type, address, mailId);

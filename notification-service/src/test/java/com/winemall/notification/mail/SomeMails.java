@@ -11,7 +11,7 @@ import com.winemall.notification.content.Line;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.content.OrderMail.OrderAccepted;
+import com.winemall.notification.content.OrderMail.PaymentRequest;
 import com.winemall.notification.sending.ClaimedMail;
 import com.winemall.notification.sending.Recipient;
 import java.time.Duration;
@@ -30,8 +30,8 @@ public final class SomeMails {
     /// Five past two in the afternoon in Seoul, and a few seconds.
     public static final Instant DUE = Instant.parse("2026-03-05T05:05:37Z");
 
-    public static final OrderAccepted ACCEPTED =
-            new OrderAccepted(
+    public static final PaymentRequest ACCEPTED =
+            new PaymentRequest(
                     ORDER,
                     List.of(
                             new Line(

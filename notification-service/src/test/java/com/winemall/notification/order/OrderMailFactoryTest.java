@@ -30,8 +30,8 @@ import com.winemall.notification.content.FulfilmentMail;
 import com.winemall.notification.content.Line;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.content.OrderMail.OrderAccepted;
 import com.winemall.notification.content.OrderMail.OutOfStock;
+import com.winemall.notification.content.OrderMail.PaymentRequest;
 import com.winemall.notification.mail.SomeMails;
 import java.time.Instant;
 import java.util.List;
@@ -108,7 +108,7 @@ class OrderMailFactoryTest {
 
         assertThat(OutcomeMailFactory.contentOf(completed, null))
                 .isEqualTo(
-                        new OrderAccepted(
+                        new PaymentRequest(
                                 order,
                                 List.of(
                                         new Line(
@@ -184,7 +184,7 @@ class OrderMailFactoryTest {
 
         assertThat(OutcomeMailFactory.contentOf(completed, null))
                 .isEqualTo(
-                        new OrderAccepted(
+                        new PaymentRequest(
                                 order,
                                 List.of(
                                         new Line(

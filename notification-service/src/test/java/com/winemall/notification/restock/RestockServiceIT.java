@@ -304,7 +304,7 @@ class RestockServiceIT {
         var order = new OrderId(UuidCreator.getTimeOrderedEpoch(TestClock.now().minusSeconds(60)));
         var completed = completed(order, TestClock.now().plusSeconds(300), false);
         OUTCOMES.send(completed);
-        await().until(() -> mails(jane, "ORDER_ACCEPTED") == 1);
+        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 1);
         put(wine).expectStatus().isNoContent();
 
         OUTCOMES.send(completed);
@@ -740,7 +740,7 @@ class RestockServiceIT {
         var order = newOrder();
         var now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
         OUTCOMES.send(won(order, now.plusSeconds(300)));
-        await().until(() -> mails(jane, "ORDER_ACCEPTED") == 1);
+        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 1);
 
         ORDERS.send(
                 new OrderEvent.PaymentPageOpened(
@@ -748,7 +748,7 @@ class RestockServiceIT {
         await().until(() -> requestToPayDueAt(order).equals(now.plusSeconds(180)));
         ORDERS.send(new PaymentAuthorized(order, 5, now));
 
-        await().until(() -> statusOf(jane, "ORDER_ACCEPTED").equals("WITHDRAWN"));
+        await().until(() -> statusOf(jane, "PAYMENT_REQUEST").equals("WITHDRAWN"));
     }
 
     @Test
@@ -757,12 +757,12 @@ class RestockServiceIT {
 
         OUTCOMES.send(won(newOrder(), TestClock.now().plusSeconds(300)));
         OUTCOMES.send(won(newOrder(), TestClock.now().plus(Duration.ofDays(1))));
-        await().until(() -> mails(jane, "ORDER_ACCEPTED") == 2);
-        awaitMails(jane, "ORDER_ACCEPTED", 1);
+        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 2);
+        awaitMails(jane, "PAYMENT_REQUEST", 1);
 
         TestClock.RUNNING.advance(Duration.ofMinutes(2));
 
-        awaitMails(jane, "ORDER_ACCEPTED", 2);
+        awaitMails(jane, "PAYMENT_REQUEST", 2);
     }
 
     @Test
@@ -773,14 +773,14 @@ class RestockServiceIT {
         var now = TestClock.now();
         OUTCOMES.send(completed(paid, now.plusSeconds(300), false));
         OUTCOMES.send(completed(abandoned, now.plusSeconds(300), false));
-        await().until(() -> mails(jane, "ORDER_ACCEPTED") == 2);
+        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 2);
         assertThat(requestToPayDueAt(paid)).isAfterOrEqualTo(now.plusSeconds(120));
 
         ORDERS.send(new OrderPaid(paid, 5, jane, 2, 170_000, now, purchase(2, 170_000)));
         awaitMails(jane, "ORDER_PAID", 1);
         TestClock.RUNNING.advance(Duration.ofMinutes(2));
 
-        awaitMails(jane, "ORDER_ACCEPTED", 1);
+        awaitMails(jane, "PAYMENT_REQUEST", 1);
         assertThat(SES.mailsTo(address(jane))).hasSize(2);
         assertThat(SES.mailsTo(address(jane)).getLast().text()).contains(abandoned.toString());
         assertThat(mails(jane, "PAYMENT_REMINDER")).isZero();
@@ -808,10 +808,10 @@ class RestockServiceIT {
         await().until(() -> mails(jane, "PAYMENT_INSTRUCTIONS") == 1);
 
         OUTCOMES.send(completed(order, now.plusSeconds(300), false));
-        await().until(() -> mails(jane, "ORDER_ACCEPTED") == 1);
+        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 1);
         TestClock.RUNNING.advance(Duration.ofMinutes(2));
 
-        await().until(() -> statusOf(jane, "ORDER_ACCEPTED").equals("WITHDRAWN"));
+        await().until(() -> statusOf(jane, "PAYMENT_REQUEST").equals("WITHDRAWN"));
     }
 
     @Test
@@ -822,7 +822,7 @@ class RestockServiceIT {
         var extended = newOrder();
         OUTCOMES.send(completed(newOrder(), tomorrow, false));
         OUTCOMES.send(completed(extended, now.plusSeconds(300), false));
-        await().until(() -> mails(jane, "ORDER_ACCEPTED") == 2);
+        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 2);
         assertThat(mails(jane, "PAYMENT_REMINDER")).isOne();
 
         ORDERS.send(
@@ -1029,7 +1029,7 @@ class RestockServiceIT {
     }
 
     private Instant requestToPayDueAt(OrderId order) {
-        return jdbc.sql("select due_at from mail where cause = :order and kind = 'ORDER_ACCEPTED'")
+        return jdbc.sql("select due_at from mail where cause = :order and kind = 'PAYMENT_REQUEST'")
                 .param("order", order.toString())
                 .query(OffsetDateTime.class)
                 .single()

@@ -81,7 +81,7 @@ class BulkMailsIT {
                     .until(() -> database.summary(order).status() == MailStatus.SENT);
 
             var kinds = gateway.received().stream().map(it -> it.email().kind()).toList();
-            assertThat(kinds.indexOf(MailKind.ORDER_ACCEPTED) - before).isLessThanOrEqualTo(14);
+            assertThat(kinds.indexOf(MailKind.PAYMENT_REQUEST) - before).isLessThanOrEqualTo(14);
             assertThat(database.count(MailStatus.PENDING)).isGreaterThan(9_000);
         }
     }
@@ -98,7 +98,7 @@ class BulkMailsIT {
                                 .flatMap(List::stream)
                                 .map(ClaimedMail::kind))
                 .containsExactly(
-                        MailKind.ORDER_ACCEPTED, MailKind.RELEASE_REMINDER, MailKind.ANNOUNCEMENT);
+                        MailKind.PAYMENT_REQUEST, MailKind.RELEASE_REMINDER, MailKind.ANNOUNCEMENT);
     }
 
     @Test
@@ -124,7 +124,7 @@ class BulkMailsIT {
 
         assertThat(claim(10))
                 .extracting(ClaimedMail::kind)
-                .containsExactly(MailKind.ORDER_ACCEPTED);
+                .containsExactly(MailKind.PAYMENT_REQUEST);
         assertThat(database.count(MailStatus.WITHDRAWN)).isOne();
     }
 

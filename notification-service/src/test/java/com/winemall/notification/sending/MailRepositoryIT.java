@@ -14,7 +14,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.content.OrderMail.OrderAccepted;
+import com.winemall.notification.content.OrderMail.PaymentRequest;
 import com.winemall.notification.mail.Addressee.Customer;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailDatabase;
@@ -131,9 +131,9 @@ class MailRepositoryIT {
 
         var waiting = database.queries.waiting();
 
-        assertThat(waiting).containsOnlyKeys(MailKind.ORDER_ACCEPTED);
-        assertThat(waiting.get(MailKind.ORDER_ACCEPTED).mails()).isEqualTo(2);
-        assertThat(waiting.get(MailKind.ORDER_ACCEPTED).oldestAge())
+        assertThat(waiting).containsOnlyKeys(MailKind.PAYMENT_REQUEST);
+        assertThat(waiting.get(MailKind.PAYMENT_REQUEST).mails()).isEqualTo(2);
+        assertThat(waiting.get(MailKind.PAYMENT_REQUEST).oldestAge())
                 .isBetween(age, age.plusNanos(System.nanoTime() - began));
         assertThat(database.count(MailStatus.WAITING_FOR_ADDRESS)).isEqualTo(1);
     }
@@ -233,7 +233,7 @@ class MailRepositoryIT {
 
         assertThat(claimed.recipient())
                 .isEqualTo(new Recipient("new@example.com", "Jane", Language.ENGLISH));
-        assertThat(JsonMapper.shared().readValue(claimed.content(), OrderAccepted.class))
+        assertThat(JsonMapper.shared().readValue(claimed.content(), PaymentRequest.class))
                 .isEqualTo(SomeMails.ACCEPTED);
     }
 

@@ -99,7 +99,7 @@ final class TestSender implements AutoCloseable {
     }
 
     double count(String result) {
-        return meters.counter("winemall.mail." + result, "kind", "ORDER_ACCEPTED").count();
+        return meters.counter("winemall.mail." + result, "kind", "PAYMENT_REQUEST").count();
     }
 
     @Override

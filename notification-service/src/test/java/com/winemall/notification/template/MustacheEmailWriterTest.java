@@ -28,8 +28,8 @@ import com.winemall.notification.content.MailKind;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.content.OrderMail.OrderAccepted;
 import com.winemall.notification.content.OrderMail.OutOfStock;
+import com.winemall.notification.content.OrderMail.PaymentRequest;
 import com.winemall.notification.content.Quantity;
 import com.winemall.notification.content.StaffMail;
 import com.winemall.notification.mail.MailSettings;
@@ -290,7 +290,7 @@ class MustacheEmailWriterTest {
     @Test
     void without_a_discount_only_the_total_is_shown() {
         var facts =
-                new OrderAccepted(
+                new PaymentRequest(
                         ORDER,
                         List.of(),
                         null,
@@ -380,7 +380,7 @@ class MustacheEmailWriterTest {
     @Test
     void a_customer_whose_coupon_ran_out_in_the_queue_is_told_the_full_price() {
         var served =
-                new OrderAccepted(
+                new PaymentRequest(
                         ORDER,
                         ACCEPTED.lines(),
                         ACCEPTED.couponCode(),
@@ -548,7 +548,7 @@ class MustacheEmailWriterTest {
     @Test
     void a_served_customer_gets_the_payment_deadline() {
         var facts =
-                new OrderAccepted(
+                new PaymentRequest(
                         ORDER,
                         ACCEPTED.lines(),
                         ACCEPTED.couponCode(),
@@ -744,7 +744,7 @@ class MustacheEmailWriterTest {
     void the_delivery_cost_is_named_before_and_after_the_payment() {
         var total = new Amount(ACCEPTED.total().units() + 3_000);
         var accepted =
-                new OrderAccepted(
+                new PaymentRequest(
                         ORDER,
                         ACCEPTED.lines(),
                         ACCEPTED.couponCode(),
@@ -1008,7 +1008,7 @@ class MustacheEmailWriterTest {
                         "<script>alert('x')<script> {{shop}} & \"Co\"",
                         Language.ENGLISH);
         var facts =
-                new OrderAccepted(
+                new PaymentRequest(
                         ORDER,
                         List.of(
                                 new Line(

@@ -104,8 +104,8 @@ class ShopAuditIT {
         services.knows(hold(delivered, "COMMITTED"));
         services.knows(hold(backordered, "WAITING"));
         services.knows(redemption(paid));
-        services.knows(told(accepted, "ORDER_ACCEPTED", "PAYMENT_REMINDER"));
-        services.knows(told(paid, "ORDER_ACCEPTED", "ORDER_PAID"));
+        services.knows(told(accepted, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
+        services.knows(told(paid, "PAYMENT_REQUEST", "ORDER_PAID"));
         services.knows(told(delivered, "ORDER_SHIPPED"));
         services.knows(told(ended, "OUT_OF_STOCK"));
         clock.advance(GRACE.plusMillis(1));
@@ -268,9 +268,9 @@ class ShopAuditIT {
         var ended = ended();
         services.knows(orderIs(accepted, "NOTPAYED"));
         services.knows(orderIs(paid, "PREPARING"));
-        services.knows(told(paid, "ORDER_ACCEPTED"));
+        services.knows(told(paid, "PAYMENT_REQUEST"));
         services.knows(orderIs(ended, "STOCK_OUT"));
-        services.knows(told(ended, "ORDER_ACCEPTED", "PAYMENT_REMINDER"));
+        services.knows(told(ended, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(OUTCOME_HAS_MAIL).detail())
@@ -339,8 +339,8 @@ class ShopAuditIT {
     void a_saga_or_a_mail_without_an_order() {
         var lost = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         var settled = ended();
-        services.knows(told(lost, "ORDER_ACCEPTED"));
-        services.knows(told(settled, "ORDER_ACCEPTED", "ORDER_CANCELED"));
+        services.knows(told(lost, "PAYMENT_REQUEST"));
+        services.knows(told(settled, "PAYMENT_REQUEST", "ORDER_CANCELED"));
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(ORDER_MATCHES_SAGA).detail())

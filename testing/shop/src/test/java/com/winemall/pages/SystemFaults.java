@@ -93,7 +93,7 @@ final class SystemFaults {
         var mail =
                 Map.of(
                         "id", UUID.randomUUID(),
-                        "kind", "ORDER_ACCEPTED",
+                        "kind", "PAYMENT_REQUEST",
                         "recipient", "seoyeon@example.com",
                         "subject", "Your order 7F50 D1A6",
                         "status", "FAILED",

@@ -58,7 +58,7 @@ final class NotificationLaws {
 
     private void read(OrderId id, MailContent mail) {
         switch (mail) {
-            case OrderMail.OrderAccepted it ->
+            case OrderMail.PaymentRequest it ->
                     requests.putIfAbsent(
                             id, new Request(it.total().units(), it.paymentDueAt(), null));
             case OrderMail.PaymentInstructions it ->

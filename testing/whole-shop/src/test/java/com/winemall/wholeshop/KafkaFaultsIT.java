@@ -129,7 +129,7 @@ class KafkaFaultsIT {
         assertTold(moving, "ALLOCATION_OFFERED");
         assertTold(
                 formerVip,
-                "ORDER_ACCEPTED",
+                "PAYMENT_REQUEST",
                 "ORDER_PAID",
                 "BECAME_VIP",
                 "ORDER_CANCELED",
@@ -141,7 +141,7 @@ class KafkaFaultsIT {
                 "ORDER_REFUNDED",
                 "ORDER_REFUNDED",
                 "WITHDRAWAL_CONFIRMED",
-                "ORDER_ACCEPTED",
+                "PAYMENT_REQUEST",
                 "ORDER_PAID");
         var code =
                 MallDatabases.run(
@@ -231,7 +231,7 @@ class KafkaFaultsIT {
         // This is what the retention of mails does one day, and it takes their keys away.
         MallDatabases.run(
                 "notifications",
-                "delete from mail where customer_id = '%s' and kind in ('ORDER_ACCEPTED', 'CONSENT_GIVEN')",
+                "delete from mail where customer_id = '%s' and kind in ('PAYMENT_REQUEST', 'CONSENT_GIVEN')",
                 buyer.id());
         rows = rowsWith(words);
         var ends = kafka.ends();
@@ -489,7 +489,7 @@ class KafkaFaultsIT {
                     var withdrawn =
                             MallDatabases.run(
                                     "notifications",
-                                    "select id from mail where customer_id = '%s' and kind = 'ORDER_ACCEPTED' and status = 'WITHDRAWN'",
+                                    "select id from mail where customer_id = '%s' and kind = 'PAYMENT_REQUEST' and status = 'WITHDRAWN'",
                                     customer.id());
                     assertThat(MAILBOX.to(customer.email()))
                             .hasSize(kinds.length - withdrawn.size());

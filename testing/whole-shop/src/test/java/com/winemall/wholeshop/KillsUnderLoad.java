@@ -211,7 +211,7 @@ abstract class KillsUnderLoad {
                 "notifications",
                 """
                 update mail set due_at = now()
-                where kind = 'ORDER_ACCEPTED' and status = 'PENDING' and due_at > now()
+                where kind = 'PAYMENT_REQUEST' and status = 'PENDING' and due_at > now()
                 """);
     }
 

@@ -35,9 +35,9 @@ public sealed interface OrderEvent extends Message {
         return orderId().toString();
     }
 
-    /// A customer placed an order. The saga decides whether it is accepted.
+    /// A customer placed an order. The saga decides whether it can be paid.
     ///
-    /// @param paymentWindow the time to pay after the order is accepted
+    /// @param paymentWindow the time to pay, counted from the payment request
     /// @param reservationWindow the time to pay if the order was backordered
     /// @param waitUntil when the order leaves the backorder queue without stock
     /// @param delivery the delivery rate, fixed when the order is placed; absent if the order is

@@ -35,7 +35,7 @@ class PodRoleTest {
     private static final Email EMAIL =
             new Email(
                     new MailId(UUID.randomUUID()),
-                    MailKind.ORDER_ACCEPTED,
+                    MailKind.PAYMENT_REQUEST,
                     "jane@example.com",
                     "subject",
                     "text",

@@ -31,7 +31,7 @@ class SesEmailGatewayTest {
     private static final Email EMAIL =
             new Email(
                     new MailId(UUID.fromString("0190f5b2-0000-7000-8000-000000000001")),
-                    MailKind.ORDER_ACCEPTED,
+                    MailKind.PAYMENT_REQUEST,
                     ADDRESS,
                     "주문이 접수되었습니다",
                     "안녕하세요",
@@ -76,7 +76,7 @@ class SesEmailGatewayTest {
                             .isEqualTo(
                                     """
                                     [{"Name":"mail-id","Value":"0190f5b2-0000-7000-8000-000000000001"},\
-                                    {"Name":"kind","Value":"ORDER_ACCEPTED"}]\
+                                    {"Name":"kind","Value":"PAYMENT_REQUEST"}]\
                                     """);
                     assertThat(body.at("/ConfigurationSetName").asString()).isEqualTo("mails");
                 });

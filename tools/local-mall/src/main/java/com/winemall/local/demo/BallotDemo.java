@@ -311,7 +311,7 @@ public final class BallotDemo extends Demo {
                 "they are emailed",
                 "winners emailed once",
                 winners.size(),
-                () -> mailed(winners, "ORDER_ACCEPTED").size());
+                () -> mailed(winners, "PAYMENT_REQUEST").size());
         var payers = winners.stream().filter(it -> !it.equals(sleeper)).toList();
         check(
                 "orders paid",
@@ -333,7 +333,7 @@ public final class BallotDemo extends Demo {
                 entrants.size(),
                 mailed(List.copyOf(entrants.values()), "BALLOT_LISTED").size());
         var last =
-                mailed(winners, "ORDER_ACCEPTED").stream()
+                mailed(winners, "PAYMENT_REQUEST").stream()
                         .max(Comparator.naturalOrder())
                         .orElse(Instant.MAX);
         check(

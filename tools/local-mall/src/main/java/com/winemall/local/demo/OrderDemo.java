@@ -87,7 +87,7 @@ public final class OrderDemo extends Demo {
         check(
                 "customers who did not pay, with the right emails",
                 UNPAID,
-                received(unpaid, "ORDER_ACCEPTED", "ORDER_TIMED_OUT"));
+                received(unpaid, "PAYMENT_REQUEST", "ORDER_TIMED_OUT"));
         check(
                 "customers who missed out, then bought, with the right emails",
                 UNPAID,

@@ -60,7 +60,7 @@ class SesSimulatorTest {
     @Test
     void a_mail_that_is_sent_can_be_read() {
         var email = email("kim@example.com", "주문이 접수되었습니다", "안녕하세요", "<p>안녕하세요 🍷</p>");
-        email.putArray("EmailTags").addObject().put("Name", "kind").put("Value", "ORDER_ACCEPTED");
+        email.putArray("EmailTags").addObject().put("Name", "kind").put("Value", "PAYMENT_REQUEST");
         email.at("/Content/Simple")
                 .asObject()
                 .putArray("Headers")
@@ -81,7 +81,7 @@ class SesSimulatorTest {
         assertThat(mail.path("text").asString()).isEqualTo("안녕하세요");
         assertThat(mail.path("html").asString()).isEqualTo("<p>안녕하세요 🍷</p>");
         assertThat(mail.at("/headers/X-WineMall-Mail-Id").asString()).isEqualTo("42");
-        assertThat(mail.at("/tags/kind").asString()).isEqualTo("ORDER_ACCEPTED");
+        assertThat(mail.at("/tags/kind").asString()).isEqualTo("PAYMENT_REQUEST");
         assertThat(Instant.parse(mail.path("at").asString()))
                 .isBetween(Instant.now().minusSeconds(60), Instant.now());
         assertThat(simulator.call("GET", "/api/messages/" + id).body()).isEqualTo(mail);

@@ -170,10 +170,10 @@ public final class Order {
     }
 
     @Internal
-    public void openForPayment(Instant deadline) {
+    public void requestPayment(Instant deadline) {
         revision.edit().deadlineCountsFrom = revision.now();
         revision.edit().paymentDueAt = deadline;
-        move(OrderTransition.ACCEPT, deadline);
+        move(OrderTransition.REQUEST_PAYMENT, deadline);
     }
 
     @Internal
@@ -223,7 +223,7 @@ public final class Order {
     }
 
     @Internal
-    public void reopenForPayment() {
+    public void failPayment() {
         move(OrderTransition.FAIL_PAYMENT, state.paymentDueAt);
     }
 

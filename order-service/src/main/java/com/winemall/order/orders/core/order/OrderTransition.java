@@ -24,7 +24,7 @@ import java.util.Set;
 enum OrderTransition {
     // Placement
     BACKORDER(from(PENDING, BACKORDERED), BACKORDERED),
-    ACCEPT(from(PENDING, BACKORDERED), NOTPAYED),
+    REQUEST_PAYMENT(from(PENDING, BACKORDERED), NOTPAYED),
 
     // Payment
     START_PAYMENT(from(NOTPAYED), PAYING),

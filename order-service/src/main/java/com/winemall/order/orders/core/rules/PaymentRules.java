@@ -343,7 +343,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 && !new DeadlineRules(order, batch).awaitTransferDecision()) {
             end(CancelReason.PAYMENT_TIMEOUT, reason);
         } else {
-            order.reopenForPayment();
+            order.failPayment();
             batch.payments.put(payment.failed(reason, batch.now));
             new BillingRules(order, batch).repriceBox();
         }

@@ -71,7 +71,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
         if (order.cancellation() == null) {
             // A backorder may have waited for months, and its page shows the VAT.
             new VatRules(order, batch).applyCurrentRate();
-            order.openForPayment(completed.paymentDueAt());
+            order.requestPayment(completed.paymentDueAt());
             if (order.total() == 0) {
                 new PaymentRules(order, batch).startWithoutCard();
             } else if (order.offline().reinstates() != null) {

@@ -421,7 +421,7 @@ class LockedOrderTest {
 
         assertThatIllegalStateException().isThrownBy(paid::startPaying);
         assertThatIllegalStateException().isThrownBy(() -> paid.authorize(StoredOrder.DUE));
-        assertThatIllegalStateException().isThrownBy(paid::reopenForPayment);
+        assertThatIllegalStateException().isThrownBy(paid::failPayment);
         assertThatIllegalStateException().isThrownBy(() -> paid.markPaid(false));
         assertThat(paid.status()).isEqualTo(OrderStatus.PREPARING);
     }
