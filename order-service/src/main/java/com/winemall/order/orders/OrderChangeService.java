@@ -97,8 +97,14 @@ public class OrderChangeService {
         this.clock = clock;
     }
 
-    public void place(Collection<Order> placed) {
-        changeAll(Set.of(), batch -> placed.forEach(batch::place));
+    /// Inserts new orders and their `OrderPlaced` events in one transaction (transactional outbox).
+    /// `OutboxSender` publishes the events after the commit.
+    public void insertWithOutboxEvents(Collection<Order> placed) {
+        var batch = batchOf(List.of());
+        placed.forEach(batch::place);
+        orders.insert(batch.placedOrders());
+        outbox.add(messages(batch));
+        notifyListeners(batch);
     }
 
     /// Changes an order for staff or for the shop itself. [SeparationOfDuties] can refuse the
@@ -192,6 +198,10 @@ public class OrderChangeService {
         disputes.store(batch.changedDisputes());
         withdrawals.store(batch.changedWithdrawals());
         outbox.add(messages(batch));
+        notifyListeners(batch);
+    }
+
+    private void notifyListeners(OrderBatch batch) {
         // This comes before the listeners' slower work, because requests on this instance are
         // waiting for the announcement.
         changes.announce(batch.visiblyChangedOrders());

@@ -50,7 +50,7 @@ public class OrderRecoveryService {
                 lines.stream()
                         .map(it -> LineItem.ordered(it.productId(), it.quantity(), null))
                         .toList();
-        batches.place(
+        batches.insertWithOutboxEvents(
                 List.of(
                         Order.placed(
                                 id,

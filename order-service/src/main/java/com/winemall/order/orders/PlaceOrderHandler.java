@@ -131,7 +131,7 @@ public class PlaceOrderHandler implements CommitOwner {
             }
         }
         answers.remove(unused);
-        batches.place(placed);
+        batches.insertWithOutboxEvents(placed);
         return outcomes;
     }
 
@@ -147,7 +147,7 @@ public class PlaceOrderHandler implements CommitOwner {
         if (refusal != null) {
             return refusal;
         }
-        batches.place(List.of(order));
+        batches.insertWithOutboxEvents(List.of(order));
         return new Outcome.Placed(order);
     }
 

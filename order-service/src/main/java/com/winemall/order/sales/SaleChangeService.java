@@ -304,7 +304,7 @@ public class SaleChangeService {
     private void place(List<SaleEffects> effects) {
         var placed = effects.stream().flatMap(it -> it.placedOrders().stream()).toList();
         if (!placed.isEmpty()) {
-            orders.place(placed);
+            orders.insertWithOutboxEvents(placed);
         }
     }
 

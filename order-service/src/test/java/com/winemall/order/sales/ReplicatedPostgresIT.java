@@ -154,7 +154,7 @@ class ReplicatedPostgresIT {
     /// others wait for the lock of `NOTIFY`, whose wait event is `object`.
     private int commitsWaitingForReplica(Runnable alsoInTransaction) {
         var orders = Stream.generate(this::newOrder).limit(WRITERS).toList();
-        batches.place(orders);
+        batches.insertWithOutboxEvents(orders);
         Queue<Integer> sessions = new ConcurrentLinkedQueue<>();
         var disconnected =
                 new CompletableFuture<Void>().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);

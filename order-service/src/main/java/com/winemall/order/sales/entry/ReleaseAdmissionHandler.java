@@ -108,7 +108,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
         var admissions = all.stream().filter(it -> !refused.containsKey(it)).toList();
         var now = clock.instant();
         var byOrder = Admission.byReference(admissions);
-        orders.place(byOrder.stream().map(lines -> order(lines, now)).toList());
+        orders.insertWithOutboxEvents(byOrder.stream().map(lines -> order(lines, now)).toList());
         history.add(byOrder.stream().map(lines -> admission(lines.getFirst(), now)).toList());
         // Only customers from the waitlist are notified. The others were admitted at once, and got
         // the result in the HTTP response.
