@@ -52,6 +52,7 @@ public class OrderChangeService {
     private final OrderChildRepository<Withdrawal> withdrawals;
     private final Outbox outbox;
     private final OrderChangePublisher changes;
+    private final Supplier<PaymentStepExecutor> paymentStepExecutor;
     private final Supplier<List<OrderBatchListener>> listeners;
     private final Supplier<OrderSettings> settings;
     private final ShopCalendar calendar;
@@ -70,6 +71,7 @@ public class OrderChangeService {
             OrderChildRepository<Withdrawal> withdrawals,
             Outbox outbox,
             OrderChangePublisher changes,
+            ObjectProvider<PaymentStepExecutor> paymentStepExecutor,
             ObjectProvider<OrderBatchListener> listeners,
             Supplier<OrderSettings> settings,
             ShopCalendar calendar,
@@ -86,8 +88,8 @@ public class OrderChangeService {
         this.withdrawals = withdrawals;
         this.outbox = outbox;
         this.changes = changes;
-        // The listeners are looked up lazily, because some of them depend on this class to change
-        // orders.
+        // These are looked up lazily, because they depend on this class to change orders.
+        this.paymentStepExecutor = SingletonSupplier.of(paymentStepExecutor::getObject);
         this.listeners = SingletonSupplier.of(() -> listeners.stream().toList());
         this.settings = settings;
         this.calendar = calendar;
@@ -199,6 +201,9 @@ public class OrderChangeService {
         withdrawals.store(batch.changedWithdrawals());
         outbox.add(messages(batch));
         notifyListeners(batch);
+        if (!batch.requestedPaymentSteps().isEmpty()) {
+            paymentStepExecutor.get().executeAfterCommit(batch.requestedPaymentSteps());
+        }
     }
 
     private void notifyListeners(OrderBatch batch) {

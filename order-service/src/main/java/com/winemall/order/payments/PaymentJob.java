@@ -1,24 +1,24 @@
 package com.winemall.order.payments;
 
 import com.winemall.order.orders.DueConditions;
-import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.PaymentRepository;
+import com.winemall.order.orders.PaymentStepExecutor;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentSteps;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.order.orders.core.provider.PaymentProvider;
-import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/// Takes the next step of each payment: after the commit that made it necessary, and again after a
-/// crash, or when the provider did not answer.
+/// Captures, voids and recovers payments through [PaymentSteps#next]: right after the commit that
+/// requested the step, and again after a crash or when the provider did not respond.
 @Component
-class PaymentJob extends LeasedJob<Payment> implements OrderBatchListener {
+class PaymentJob extends LeasedJob<Payment> implements PaymentStepExecutor {
 
     private static final int CALLS_MAX = 64;
 
@@ -43,10 +43,8 @@ class PaymentJob extends LeasedJob<Payment> implements OrderBatchListener {
     }
 
     @Override
-    public void stored(OrderBatch batch) {
-        if (!batch.paymentCalls().isEmpty()) {
-            callAfterCommit(batch.paymentCalls());
-        }
+    public void executeAfterCommit(Collection<Payment> leased) {
+        callAfterCommit(leased);
     }
 
     @Override

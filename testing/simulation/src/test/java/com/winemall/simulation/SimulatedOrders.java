@@ -461,7 +461,7 @@ final class SimulatedOrders implements SimulatedService {
                 .filter(event -> !(event instanceof OrderEvent.PaymentRequestRevised))
                 .forEach(event -> following.throughOutbox(orchestrator, event));
         batch.commands().forEach(command -> following.throughOutbox(stock, command));
-        batch.paymentCalls().forEach(it -> following.calling(() -> call(it, PaymentSteps::next)));
+        batch.requestedPaymentSteps().forEach(it -> following.calling(() -> call(it, PaymentSteps::next)));
         batch.refundCalls().forEach(refund -> following.calling(() -> call(refund)));
         return following;
     }

@@ -135,7 +135,7 @@ class PaymentNoticeHandler {
 
     private static boolean settleLateCharge(LockedOrder locked, Intent intent) {
         boolean isSettled = locked.payment().reported(intent);
-        if (!locked.batch().paymentCalls().isEmpty()) {
+        if (!locked.batch().requestedPaymentSteps().isEmpty()) {
             log.atWarn()
                     .addKeyValue("orderId", locked.order().id())
                     .log("late charge will be refunded");

@@ -57,7 +57,7 @@ public final class OrderBatch {
 
     private final List<OrderEvent> events = new ArrayList<>();
     final List<ExtendHold> commands = new ArrayList<>();
-    final Map<OrderId, Payment> paymentCalls = new LinkedHashMap<>();
+    final Map<OrderId, Payment> requestedPaymentSteps = new LinkedHashMap<>();
     final List<Refund> refundCalls = new ArrayList<>();
     final List<Order> paid = new ArrayList<>();
     final List<Order> undone = new ArrayList<>();
@@ -307,10 +307,10 @@ public final class OrderBatch {
         return commands;
     }
 
-    /// Returns the payments for which `PaymentSteps.next` has to be called after the commit. They
-    /// are already leased for that call.
-    public Collection<Payment> paymentCalls() {
-        return paymentCalls.values();
+    /// Returns the payments whose next step, such as the capture, has to be executed after the
+    /// commit. They are already leased for that step.
+    public Collection<Payment> requestedPaymentSteps() {
+        return requestedPaymentSteps.values();
     }
 
     /// Returns the refunds for which `RefundSteps.next` has to be called after the commit. They are

@@ -145,7 +145,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Starts a payment without waiting for the customer. It succeeds if the order costs nothing,
     /// or if the provider already has the money.
     void startWithoutCard() {
-        call(attempt(PaymentToken.NONE));
+        requestStep(attempt(PaymentToken.NONE));
     }
 
     /// Starts an offline payment recorded by staff. [#confirmOffline] follows in the same
@@ -261,7 +261,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             return false;
         }
         var leased = offline.knownAs(intent.reference()).closingEarlierAttempt(batch.now);
-        batch.paymentCalls.put(order.id(), batch.payments.put(leased));
+        batch.requestedPaymentSteps.put(order.id(), batch.payments.put(leased));
         return true;
     }
 
@@ -292,7 +292,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
         // From here on the order has already ended. It stays ended, and the money is returned.
         if (payment == null) {
-            call(Payment.unasked(order.id(), amount, batch.settings.mode(), batch.now));
+            requestStep(Payment.unasked(order.id(), amount, batch.settings.mode(), batch.now));
             return true;
         }
         if (payment.capturedAt() != null) {
@@ -303,7 +303,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             // The in-flight request to void the payment may have read it before the money arrived.
             return false;
         }
-        call(payment.returning(null, batch.now));
+        requestStep(payment.returning(null, batch.now));
         return true;
     }
 
@@ -349,12 +349,12 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Starts the capture once the stock is committed. Idempotent: a duplicate outcome finds the
-    /// payment already CAPTURING.
-    void capture() {
+    /// Requests the capture once the stock is committed; `PaymentSteps.capture` executes it after
+    /// the commit. Idempotent: a duplicate outcome finds the payment already CAPTURING.
+    void requestCapture() {
         var payment = batch.payments.find(order);
         if (payment != null && payment.status() == PaymentStatus.AUTHORIZED) {
-            call(payment.capturing(batch.now));
+            requestStep(payment.capturing(batch.now));
         }
     }
 
@@ -389,14 +389,16 @@ public record PaymentRules(Order order, OrderBatch batch) {
         if (payment == null) {
             if (order.grace().isAtProvider()) {
                 // The provider's window may have charged the customer, and its webhook may be lost.
-                call(Payment.unasked(order.id(), order.total(), batch.settings.mode(), batch.now));
+                requestStep(
+                        Payment.unasked(
+                                order.id(), order.total(), batch.settings.mode(), batch.now));
             }
             return;
         }
         if (payment.isWithdrawn()) {
             batch.payments.put(payment.released(batch.now));
         } else {
-            call(payment.returning(error, batch.now));
+            requestStep(payment.returning(error, batch.now));
         }
     }
 
@@ -413,19 +415,20 @@ public record PaymentRules(Order order, OrderBatch batch) {
     void giveBackUnnoticed(Intent intent) {
         var payment = batch.payments.find(order);
         if (payment == null) {
-            call(
+            requestStep(
                     Payment.unasked(order.id(), intent.amount(), batch.settings.mode(), batch.now)
                             .knownAs(intent.reference()));
         } else if (payment.isOffline()) {
             returnSecondPayment(payment, intent);
         } else if (payment.capturedAt() == null) {
-            call(payment.knownAs(intent.reference()).returning(null, batch.now));
+            requestStep(payment.knownAs(intent.reference()).returning(null, batch.now));
         }
     }
 
-    /// Starts the payment's next step. An offline payment involves no provider, so its result is
-    /// applied immediately.
-    private void call(Payment leased) {
+    /// Requests the payment's next step, which `OrderChangeService.store` passes to the
+    /// `PaymentStepExecutor`. An offline payment involves no provider, so its result is applied
+    /// immediately.
+    private void requestStep(Payment leased) {
         batch.payments.put(leased);
         if (leased.isOffline()) {
             applyAnswer(
@@ -434,7 +437,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
                             ? new Captured()
                             : new RefundDue(leased.rest()));
         } else {
-            batch.paymentCalls.put(order.id(), leased);
+            batch.requestedPaymentSteps.put(order.id(), leased);
         }
     }
 }

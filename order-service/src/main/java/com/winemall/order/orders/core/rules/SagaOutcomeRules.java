@@ -91,7 +91,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
             case PAYING -> {
                 order.outcomeApplied(committed.version());
                 order.setDueAt(null);
-                new PaymentRules(order, batch).capture();
+                new PaymentRules(order, batch).requestCapture();
             }
             case PENDING, BACKORDERED, NOTPAYED ->
                     throw new IllegalStateException(

@@ -123,7 +123,7 @@ class GraceRulesTest {
     @Test
     void the_final_lookup_is_retried_only_while_the_stock_is_held() {
         var it = held(inWindow().due()).due();
-        assertThat(it.batch.paymentCalls()).singleElement().matches(Payment::isLookup);
+        assertThat(it.batch.requestedPaymentSteps()).singleElement().matches(Payment::isLookup);
 
         it.at(END.plusSeconds(59)).answered(new Unknown("down"));
         assertThat(it.order.status()).isEqualTo(OrderStatus.PAYING);
@@ -135,7 +135,7 @@ class GraceRulesTest {
 
     @Test
     void a_cancellation_returns_what_the_window_may_have_charged() {
-        assertThat(inWindow().cancelled().batch.paymentCalls())
+        assertThat(inWindow().cancelled().batch.requestedPaymentSteps())
                 .extracting(Payment::status)
                 .containsExactly(PaymentStatus.RETURNING);
     }

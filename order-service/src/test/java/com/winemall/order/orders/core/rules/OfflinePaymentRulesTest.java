@@ -224,7 +224,7 @@ class OfflinePaymentRulesTest {
         assertThat(stored.batch.events()).map(it -> it.version()).doesNotHaveDuplicates();
         assertThat(collect()).isInstanceOf(Outcome.WrongStatus.class);
         assertThat(stored.committed().event(OrderPaid.class).total()).isEqualTo(TOTAL);
-        assertThat(stored.batch.paymentCalls()).isEmpty();
+        assertThat(stored.batch.requestedPaymentSteps()).isEmpty();
         collect();
 
         assertMoney(OrderStatus.COLLECTED, 0, 0);
@@ -454,7 +454,7 @@ class OfflinePaymentRulesTest {
 
         assertMoney(CANCELLED, 0, 0);
         assertThat(stored.refunds).isEmpty();
-        assertThat(stored.batch.paymentCalls()).isEmpty();
+        assertThat(stored.batch.requestedPaymentSteps()).isEmpty();
         assertThat(stored.payment.status()).isEqualTo(PaymentStatus.RETURNED);
     }
 
@@ -539,7 +539,7 @@ class OfflinePaymentRulesTest {
         var intent = (PaymentProvider.Intent) provider.find(stored.payment.charge());
 
         assertThat(stored.<Boolean>change(it -> it.payment().reported(intent))).isTrue();
-        assertThat(stored.batch.paymentCalls()).containsExactly(stored.payment);
+        assertThat(stored.batch.requestedPaymentSteps()).containsExactly(stored.payment);
         assertThat(stored.<Boolean>change(it -> it.payment().reported(intent))).isFalse();
         stored.answered(steps.next(stored.payment));
 

@@ -73,14 +73,14 @@ class PaymentRulesTest {
     void money_is_captured_only_after_the_stock_is_committed() {
         var it = anOrder(Fulfilment.pickup(STORE.id())).authorized();
         assertThat(it.batch.events()).containsExactly(new PaymentAuthorized(ID, 4, NOON));
-        assertThat(it.batch.paymentCalls()).isEmpty();
+        assertThat(it.batch.requestedPaymentSteps()).isEmpty();
 
-        assertThat(it.committed().batch.paymentCalls())
+        assertThat(it.committed().batch.requestedPaymentSteps())
                 .extracting(Payment::status)
                 .containsExactly(PaymentStatus.CAPTURING);
         assertThat(it.order.dueAt()).isNull();
         it.committed().assertUnchanged();
-        assertThat(it.after(new OrderStockCommitted(ID, 6, CUSTOMER)).batch.paymentCalls())
+        assertThat(it.after(new OrderStockCommitted(ID, 6, CUSTOMER)).batch.requestedPaymentSteps())
                 .isEmpty();
 
         var purchase =
@@ -211,7 +211,7 @@ class PaymentRulesTest {
 
         it.after(canceled(6, CancelReason.STOCK_LOST));
 
-        assertThat(it.batch.paymentCalls())
+        assertThat(it.batch.requestedPaymentSteps())
                 .extracting(Payment::status)
                 .containsExactly(PaymentStatus.RETURNING);
         assertThat(it.answered(new RefundDue(TOTAL)).batch.refundCalls())
@@ -279,7 +279,7 @@ class PaymentRulesTest {
         var it = anOrder().after(completed(2, 80_000, 0));
 
         assertThat(it.order.status()).isEqualTo(OrderStatus.PAYING);
-        assertThat(it.batch.paymentCalls()).extracting(Payment::amount).containsExactly(0L);
+        assertThat(it.batch.requestedPaymentSteps()).extracting(Payment::amount).containsExactly(0L);
     }
 
     @Test
@@ -292,7 +292,7 @@ class PaymentRulesTest {
 
         assertThat(report(it, Money.CAPTURED)).isTrue();
 
-        assertThat(it.batch.paymentCalls())
+        assertThat(it.batch.requestedPaymentSteps())
                 .extracting(Payment::status, Payment::amount)
                 .containsExactly(tuple(PaymentStatus.RETURNING, TOTAL));
     }
@@ -305,7 +305,7 @@ class PaymentRulesTest {
 
         assertThat(report(it.answered(new Released()), Money.CAPTURED)).isTrue();
 
-        assertThat(it.batch.paymentCalls())
+        assertThat(it.batch.requestedPaymentSteps())
                 .extracting(Payment::status)
                 .containsExactly(PaymentStatus.RETURNING);
         assertThat(report(it.answered(new RefundDue(TOTAL)), Money.CAPTURED)).isTrue();

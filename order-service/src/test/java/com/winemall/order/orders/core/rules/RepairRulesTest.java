@@ -99,7 +99,7 @@ class RepairRulesTest {
             assertThat(it.payment.status()).isEqualTo(PaymentStatus.CAPTURED);
             assertThat(it.payment.reference()).isEqualTo("pay_1");
             assertThat(it.event(OrderPaid.class).total()).isEqualTo(TOTAL);
-            assertThat(it.batch.paymentCalls()).isEmpty();
+            assertThat(it.batch.requestedPaymentSteps()).isEmpty();
         }
     }
 
@@ -125,7 +125,7 @@ class RepairRulesTest {
             it.then(locked -> locked.repairs().end(taken(0), "Sorry."));
 
             assertThat(it.order.status().isEnded()).isTrue();
-            assertThat(it.batch.paymentCalls())
+            assertThat(it.batch.requestedPaymentSteps())
                     .extracting(Payment::status, Payment::reference)
                     .containsExactly(tuple(PaymentStatus.RETURNING, "pay_1"));
         }
@@ -205,7 +205,7 @@ class RepairRulesTest {
         it.then(locked -> locked.repairs().end(taken(TOTAL), "Sorry."));
 
         assertThat(it.order.status().isEnded()).isTrue();
-        assertThat(it.batch.paymentCalls()).isEmpty();
+        assertThat(it.batch.requestedPaymentSteps()).isEmpty();
     }
 
     @Test
