@@ -4,7 +4,7 @@ import static com.winemall.order.Shop.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.OutcomeHandler;
+import com.winemall.order.orders.SagaOutcomeListener;
 import com.winemall.test.AddedColumns;
 import com.winemall.test.TestClock;
 import java.util.List;
@@ -22,11 +22,11 @@ class AddedColumnsIT {
     private static final ProductId WINE = new ProductId(UUID.randomUUID());
 
     private final DataSource database;
-    private final OutcomeHandler outcomes;
+    private final SagaOutcomeListener outcomes;
     private final Client customer;
     private final Client admin;
 
-    AddedColumnsIT(DataSource database, OutcomeHandler outcomes, @LocalServerPort int port) {
+    AddedColumnsIT(DataSource database, SagaOutcomeListener outcomes, @LocalServerPort int port) {
         this.database = database;
         this.outcomes = outcomes;
         this.customer = Client.customer(port);

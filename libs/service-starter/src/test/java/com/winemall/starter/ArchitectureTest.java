@@ -4,6 +4,7 @@ import static com.winemall.test.ArchitectureRules.ADAPTERS_DO_NOT_KNOW_EACH_OTHE
 import static com.winemall.test.ArchitectureRules.CONTROLLERS_CONTAIN_NO_SQL;
 import static com.winemall.test.ArchitectureRules.ENTITIES_AND_REPOSITORIES_ARE_PUBLIC;
 import static com.winemall.test.ArchitectureRules.FEATURES_FORM_NO_CYCLE;
+import static com.winemall.test.ArchitectureRules.KAFKA_CONSUMERS_ARE_NAMED_LISTENER;
 import static com.winemall.test.ArchitectureRules.NAMES_END_IN_THEIR_ROLE;
 import static com.winemall.test.ArchitectureRules.NAMES_SAY_WHAT_A_THING_IS;
 import static com.winemall.test.ArchitectureRules.ONLY_FIRST_COME_WRITES_POOLS;
@@ -121,6 +122,14 @@ class ArchitectureTest {
     }
 
     @Test
+    void finds_a_kafka_consumer_that_is_not_named_listener() {
+        assertThat(violations(KAFKA_CONSUMERS_ARE_NAMED_LISTENER, planted("roles", "problems")))
+                .singleElement()
+                .asString()
+                .contains("CorkHandler");
+    }
+
+    @Test
     void finds_sql_in_a_controller() {
         assertThat(violations(CONTROLLERS_CONTAIN_NO_SQL, planted("roles")))
                 .singleElement()
@@ -170,6 +179,7 @@ class ArchitectureTest {
                         "NAMES_SAY_WHAT_A_THING_IS",
                         "CONTROLLERS_CONTAIN_NO_SQL",
                         "NAMES_END_IN_THEIR_ROLE",
+                        "KAFKA_CONSUMERS_ARE_NAMED_LISTENER",
                         "SETTINGS_ARE_RECORDS",
                         "ROWS_ARE_READ_AT_ONCE",
                         "ENTITIES_AND_REPOSITORIES_ARE_PUBLIC",
@@ -194,6 +204,7 @@ class ArchitectureTest {
         NAMES_SAY_WHAT_A_THING_IS.check(STARTER);
         CONTROLLERS_CONTAIN_NO_SQL.check(STARTER);
         NAMES_END_IN_THEIR_ROLE.check(STARTER);
+        KAFKA_CONSUMERS_ARE_NAMED_LISTENER.check(STARTER);
         SETTINGS_ARE_RECORDS.check(STARTER);
         ROWS_ARE_READ_AT_ONCE.check(STARTER);
         SQL_NAMES_THE_COLUMNS_OF_TABLES.check(STARTER);

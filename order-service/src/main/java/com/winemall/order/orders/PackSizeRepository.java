@@ -1,6 +1,8 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
+import java.util.List;
 
 /// How many bottles one unit of a wine has. The lines of an order learn this with their prices, so
 /// this read model of product-service's sizes serves what is decided before that: limits, and
@@ -9,4 +11,7 @@ public interface PackSizeRepository {
 
     /// Returns 1 for single bottles, and for an unknown wine. This needs no query.
     int of(ProductId product);
+
+    /// Stores the sizes that are newer than the stored ones, in the caller's transaction.
+    void store(List<PackSizeChanged> events);
 }

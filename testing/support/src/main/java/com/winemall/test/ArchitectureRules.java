@@ -123,6 +123,20 @@ public final class ArchitectureRules {
                     .and(subtypesEndIn("Repository", "org.springframework.data.*Repository"))
                     .and(subtypesEndIn("Job", "com.winemall.starter.jobs.*Job"));
 
+    /// The starter's messaging package is exempt, because its adapters wrap these listeners.
+    @ArchTest
+    public static final ArchRule KAFKA_CONSUMERS_ARE_NAMED_LISTENER =
+            classes()
+                    .that()
+                    .areAssignableTo(
+                            nameMatching(
+                                    "com.winemall.starter.messaging.(Poll|Batch|Record)Listener"))
+                    .and()
+                    .resideOutsideOfPackage("com.winemall.starter.messaging")
+                    .should()
+                    .haveSimpleNameEndingWith("Listener")
+                    .allowEmptyShould(true);
+
     @ArchTest
     public static final ArchRule CONTROLLERS_CONTAIN_NO_SQL =
             noClasses()

@@ -1,15 +1,11 @@
 package com.winemall.order.orders.persistence;
 
-import com.winemall.contracts.Message;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
-import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.PackSizeRepository;
 import com.winemall.starter.database.lock.QueryLock;
 import com.winemall.starter.database.pubsub.ChannelListener;
 import com.winemall.starter.database.pubsub.PostgresPubSub;
-import com.winemall.starter.messaging.BatchListener;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Copies the pack sizes into the table `pack_size`, and keeps them in memory. Each instance reads
+/// Stores the pack sizes in the table `pack_size`, and keeps them in memory. Each instance reads
 /// them again when it is notified of a change, or may have missed a notification.
 @Component
-class JdbcPackSizeRepository extends BatchListener<ProductEvent>
-        implements PackSizeRepository, ChannelListener {
+class JdbcPackSizeRepository implements PackSizeRepository, ChannelListener {
 
     private static final String CHANNEL = "pack_size_changed";
 
@@ -34,7 +29,6 @@ class JdbcPackSizeRepository extends BatchListener<ProductEvent>
     private volatile @Nullable Map<ProductId, Integer> sizes;
 
     JdbcPackSizeRepository(JdbcClient jdbc, PostgresPubSub notifications) {
-        super(Topics.PRODUCT_EVENTS, "pack-sizes");
         this.jdbc = jdbc;
         this.notifications = notifications;
     }
@@ -48,16 +42,11 @@ class JdbcPackSizeRepository extends BatchListener<ProductEvent>
     }
 
     @Override
-    public boolean listensFor(Class<? extends Message> type) {
-        return type == PackSizeChanged.class;
-    }
-
-    @Override
-    protected void handle(List<ProductEvent> events) {
+    public void store(List<PackSizeChanged> events) {
         // Sorted by id, so that two instances cannot deadlock.
-        only(PackSizeChanged.class, events).stream()
+        events.stream()
                 .sorted(Comparator.comparing(PackSizeChanged::productId))
-                .forEach(this::store);
+                .forEach(this::upsert);
         notifications.sendWithCommit(CHANNEL, List.of("changed"));
     }
 
@@ -66,10 +55,10 @@ class JdbcPackSizeRepository extends BatchListener<ProductEvent>
         jdbc.sql("delete from pack_size where product_id = ?")
                 .param(event.productId().value())
                 .update();
-        handle(List.of(event));
+        store(List.of(event));
     }
 
-    private void store(PackSizeChanged event) {
+    private void upsert(PackSizeChanged event) {
         jdbc.sql(
                         """
                         insert into pack_size (product_id, bottles, version) values (?, ?, ?)

@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Import;
 /// Provides the dead letters of the service to operators.
 @AutoConfiguration(after = OutboxAutoConfiguration.class)
 @Import({
-    DeadLetterCollector.class,
+    DeadLetterListener.class,
     DeadLetterController.class,
     DeadLetterGauges.class,
     DeadLetterHandler.class,

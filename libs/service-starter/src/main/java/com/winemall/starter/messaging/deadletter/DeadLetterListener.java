@@ -12,14 +12,14 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
 /// Copies the service's dead-letter topics into the table `dead_letter`.
-final class DeadLetterCollector implements RecordListener {
+final class DeadLetterListener implements RecordListener {
 
-    private static final Logger log = LoggerFactory.getLogger(DeadLetterCollector.class);
+    private static final Logger log = LoggerFactory.getLogger(DeadLetterListener.class);
 
     private final List<String> topics;
     private final DeadLetterRepository table;
 
-    DeadLetterCollector(ObjectProvider<PollListener<?>> listeners, DeadLetterRepository table) {
+    DeadLetterListener(ObjectProvider<PollListener<?>> listeners, DeadLetterRepository table) {
         this.topics = listeners.orderedStream().map(DeadRecord::topicFor).toList();
         this.table = table;
     }

@@ -15,13 +15,13 @@ import org.springframework.stereotype.Component;
 
 /// Applies the saga's outcomes to their orders, a whole poll in one transaction.
 @Component
-public class OutcomeHandler implements PollListener<OrderOutcome> {
+public class SagaOutcomeListener implements PollListener<OrderOutcome> {
 
-    private static final Logger log = LoggerFactory.getLogger(OutcomeHandler.class);
+    private static final Logger log = LoggerFactory.getLogger(SagaOutcomeListener.class);
 
     private final OrderChangeService batches;
 
-    OutcomeHandler(OrderChangeService batches) {
+    SagaOutcomeListener(OrderChangeService batches) {
         this.batches = batches;
     }
 
