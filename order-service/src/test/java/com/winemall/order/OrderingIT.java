@@ -302,7 +302,7 @@ class OrderingIT {
 
     @Test
     void an_operator_may_cancel_any_order_and_a_customer_only_their_own() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         shop.newCustomer().post(order, "cancellation").expect(404);
         assertThat(shop.get(order).text("status")).isEqualTo("NOTPAYED");

@@ -98,13 +98,13 @@ public final class Shop implements AutoCloseable {
         return accept(order, DISCOUNT, 0);
     }
 
-    public OrderId accepted() {
+    public OrderId paymentRequested() {
         return accept(placed());
     }
 
     /// Lets the time to pay pass, which also ends the test's other unpaid orders.
     public OrderId timedOut() {
-        var order = accepted();
+        var order = paymentRequested();
         TestClock.RUNNING.advance(WINDOW);
         customer.awaitStatus(order, "TIMEOUT");
         return order;
@@ -134,7 +134,7 @@ public final class Shop implements AutoCloseable {
     }
 
     public OrderId paid() {
-        return pay(accepted());
+        return pay(paymentRequested());
     }
 
     public OrderId deliver(OrderId order) {

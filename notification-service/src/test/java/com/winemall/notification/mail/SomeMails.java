@@ -30,7 +30,7 @@ public final class SomeMails {
     /// Five past two in the afternoon in Seoul, and a few seconds.
     public static final Instant DUE = Instant.parse("2026-03-05T05:05:37Z");
 
-    public static final PaymentRequest ACCEPTED =
+    public static final PaymentRequest PAYMENT_REQUEST =
             new PaymentRequest(
                     ORDER,
                     List.of(
@@ -95,7 +95,7 @@ public final class SomeMails {
                 cause,
                 new Mail.Source("saga", version),
                 addressee,
-                ACCEPTED);
+                PAYMENT_REQUEST);
     }
 
     /// A reminder of an order of its own.

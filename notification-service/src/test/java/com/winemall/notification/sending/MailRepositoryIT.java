@@ -234,7 +234,7 @@ class MailRepositoryIT {
         assertThat(claimed.recipient())
                 .isEqualTo(new Recipient("new@example.com", "Jane", Language.ENGLISH));
         assertThat(JsonMapper.shared().readValue(claimed.content(), PaymentRequest.class))
-                .isEqualTo(SomeMails.ACCEPTED);
+                .isEqualTo(SomeMails.PAYMENT_REQUEST);
     }
 
     @Test

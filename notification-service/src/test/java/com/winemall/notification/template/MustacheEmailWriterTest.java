@@ -1,8 +1,8 @@
 package com.winemall.notification.template;
 
-import static com.winemall.notification.mail.SomeMails.ACCEPTED;
 import static com.winemall.notification.mail.SomeMails.DUE;
 import static com.winemall.notification.mail.SomeMails.ORDER;
+import static com.winemall.notification.mail.SomeMails.PAYMENT_REQUEST;
 import static com.winemall.notification.mail.SomeMails.canceled;
 import static com.winemall.notification.mail.SomeMails.claimed;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -187,8 +187,8 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void an_accepted_order_in_korean() {
-        var email = write(ACCEPTED, HANEUL);
+    void a_payment_request_in_korean() {
+        var email = write(PAYMENT_REQUEST, HANEUL);
 
         assertThat(email.to()).isEqualTo("ha@example.com");
         assertThat(email.subject()).isEqualTo("[Test Cellar] 주문하신 와인을 확보했습니다. 결제를 완료해 주세요.");
@@ -234,8 +234,8 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void an_accepted_order_in_english() {
-        var email = write(ACCEPTED, JANE);
+    void a_payment_request_in_english() {
+        var email = write(PAYMENT_REQUEST, JANE);
 
         assertThat(email.subject())
                 .isEqualTo("[Test Cellar] Your wines are reserved. Please complete your payment.");
@@ -279,12 +279,12 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_customer_who_may_be_away_reads_the_time_to_pay_in_words_and_as_a_clock_time() {
-        var facts = ACCEPTED.writtenAt(DUE.minus(Duration.ofHours(24)).plusSeconds(2));
+        var facts = PAYMENT_REQUEST.writtenAt(DUE.minus(Duration.ofHours(24)).plusSeconds(2));
 
         assertThat(write(facts, JANE).text())
                 .contains("14:05 (Korean Standard Time)\nYou have 24 hours to pay.\n");
         assertThat(write(facts, HANEUL).html()).contains("14:05", "24시간 안에 결제해 주세요.");
-        assertThat(ACCEPTED.writtenAt(DUE.minusSeconds(300))).isEqualTo(ACCEPTED);
+        assertThat(PAYMENT_REQUEST.writtenAt(DUE.minusSeconds(300))).isEqualTo(PAYMENT_REQUEST);
     }
 
     @Test
@@ -352,7 +352,7 @@ class MustacheEmailWriterTest {
                 "evil．example"
             })
     void a_name_that_could_become_a_link_is_left_out(String name) {
-        var email = write(ACCEPTED, new Recipient("victim@example.com", name, Language.ENGLISH));
+        var email = write(PAYMENT_REQUEST, new Recipient("victim@example.com", name, Language.ENGLISH));
 
         assertThat(email.text()).startsWith("Thank you for your order.").doesNotContain("evil");
         assertThat(email.html()).doesNotContain("evil");
@@ -382,11 +382,11 @@ class MustacheEmailWriterTest {
         var served =
                 new PaymentRequest(
                         ORDER,
-                        ACCEPTED.lines(),
-                        ACCEPTED.couponCode(),
-                        ACCEPTED.subtotal(),
+                        PAYMENT_REQUEST.lines(),
+                        PAYMENT_REQUEST.couponCode(),
+                        PAYMENT_REQUEST.subtotal(),
                         new Amount(0),
-                        ACCEPTED.subtotal(),
+                        PAYMENT_REQUEST.subtotal(),
                         DUE,
                         true,
                         null,
@@ -550,11 +550,11 @@ class MustacheEmailWriterTest {
         var facts =
                 new PaymentRequest(
                         ORDER,
-                        ACCEPTED.lines(),
-                        ACCEPTED.couponCode(),
-                        ACCEPTED.subtotal(),
-                        ACCEPTED.discount(),
-                        ACCEPTED.total(),
+                        PAYMENT_REQUEST.lines(),
+                        PAYMENT_REQUEST.couponCode(),
+                        PAYMENT_REQUEST.subtotal(),
+                        PAYMENT_REQUEST.discount(),
+                        PAYMENT_REQUEST.total(),
                         DUE,
                         true,
                         null,
@@ -659,8 +659,8 @@ class MustacheEmailWriterTest {
     void staff_read_what_a_new_order_has_and_where_it_goes() {
         var store = LocalizedText.of("WineMall Seoul", "와인몰 서울");
         var collected =
-                new StaffMail.NewOrder(ORDER, ACCEPTED.total(), ACCEPTED.lines(), store, false);
-        var sent = new StaffMail.NewOrder(ORDER, ACCEPTED.total(), ACCEPTED.lines(), null, true);
+                new StaffMail.NewOrder(ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), store, false);
+        var sent = new StaffMail.NewOrder(ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), null, true);
 
         assertThat(write(collected, KOREAN_STAFF).html())
                 .contains("Château Margaux 2015 x 2", "방문 수령: 와인몰 서울");
@@ -674,7 +674,7 @@ class MustacheEmailWriterTest {
     void the_contract_of_an_export_names_no_rate_and_warns_of_import_duties() {
         var contract =
                 new OrderMail.OrderPaid.Contract(
-                        ACCEPTED.lines(),
+                        PAYMENT_REQUEST.lines(),
                         new Amount(0),
                         null,
                         null,
@@ -685,7 +685,7 @@ class MustacheEmailWriterTest {
                         null,
                         7,
                         new OrderMail.OrderPaid.Vat(BigDecimal.ZERO, new Amount(0), true));
-        var paid = new OrderMail.OrderPaid(ORDER, 14, ACCEPTED.total(), DUE, contract);
+        var paid = new OrderMail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())
                 .contains("Export without VAT: ₩0", "may charge import duties")
@@ -698,7 +698,7 @@ class MustacheEmailWriterTest {
         var address = LocalizedText.of("1 Sejong-daero", "세종대로 1");
         var contract =
                 new OrderMail.OrderPaid.Contract(
-                        ACCEPTED.lines(),
+                        PAYMENT_REQUEST.lines(),
                         new Amount(100_000),
                         null,
                         store,
@@ -710,7 +710,7 @@ class MustacheEmailWriterTest {
                         7,
                         new OrderMail.OrderPaid.Vat(
                                 new BigDecimal("5.50"), new Amount(149_204), null));
-        var paid = new OrderMail.OrderPaid(ORDER, 14, ACCEPTED.total(), DUE, contract);
+        var paid = new OrderMail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())
                 .contains(
@@ -742,14 +742,14 @@ class MustacheEmailWriterTest {
 
     @Test
     void the_delivery_cost_is_named_before_and_after_the_payment() {
-        var total = new Amount(ACCEPTED.total().units() + 3_000);
-        var accepted =
+        var total = new Amount(PAYMENT_REQUEST.total().units() + 3_000);
+        var request =
                 new PaymentRequest(
                         ORDER,
-                        ACCEPTED.lines(),
-                        ACCEPTED.couponCode(),
-                        ACCEPTED.subtotal(),
-                        ACCEPTED.discount(),
+                        PAYMENT_REQUEST.lines(),
+                        PAYMENT_REQUEST.couponCode(),
+                        PAYMENT_REQUEST.subtotal(),
+                        PAYMENT_REQUEST.discount(),
                         total,
                         DUE,
                         false,
@@ -757,8 +757,8 @@ class MustacheEmailWriterTest {
                         null);
         var contract =
                 new OrderMail.OrderPaid.Contract(
-                        ACCEPTED.lines(),
-                        ACCEPTED.discount(),
+                        PAYMENT_REQUEST.lines(),
+                        PAYMENT_REQUEST.discount(),
                         new Amount(3_000),
                         null,
                         null,
@@ -770,14 +770,14 @@ class MustacheEmailWriterTest {
                         null);
         var paid = new OrderMail.OrderPaid(ORDER, 14, total, DUE, contract);
 
-        assertThat(write(accepted, JANE).text())
+        assertThat(write(request, JANE).text())
                 .contains("-₩100,000\nDelivery: ₩3,000\nOrder total: ₩2,865,000");
-        assertThat(write(accepted, HANEUL).html()).contains("배송비</td>", ">3,000원</td>");
+        assertThat(write(request, HANEUL).html()).contains("배송비</td>", ">3,000원</td>");
         assertThat(write(paid, JANE).html())
                 .contains("Delivery</td>", ">₩3,000</td>")
                 .doesNotContain("VAT");
         assertThat(write(paid, HANEUL).text()).contains("쿠폰 할인: -100,000원\n배송비: 3,000원\n");
-        assertThat(write(ACCEPTED, JANE).text()).doesNotContain("Delivery");
+        assertThat(write(PAYMENT_REQUEST, JANE).text()).doesNotContain("Delivery");
         assertThat(write(paid, JANE).text()).contains("delivery to 1 Sejong-daero, Seoul 04524\n");
         assertThat(write(paid, HANEUL).html()).contains("배송 (1 Sejong-daero, Seoul 04524)");
     }
@@ -997,7 +997,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void mails_about_orders_have_no_unsubscribe_link() {
-        assertThat(write(ACCEPTED, JANE).unsubscribe()).isNull();
+        assertThat(write(PAYMENT_REQUEST, JANE).unsubscribe()).isNull();
     }
 
     @Test
@@ -1120,7 +1120,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void the_shop_pays_the_way_back_only_for_its_own_fault() {
-        var line = ACCEPTED.lines().getFirst();
+        var line = PAYMENT_REQUEST.lines().getFirst();
         var leaking =
                 new FulfilmentMail.WithdrawalConfirmed(ORDER, line, DUE, ReturnReason.DAMAGED);
         var unwanted = new FulfilmentMail.WithdrawalConfirmed(ORDER, line, DUE, null);
@@ -1148,7 +1148,7 @@ class MustacheEmailWriterTest {
                         null,
                         null,
                         delivery,
-                        ACCEPTED.lines());
+                        PAYMENT_REQUEST.lines());
 
         assertThat(write(refunded, JANE).text())
                 .contains("Includes delivery: ₩3,000", "Original order", "12 × Riesling Kabinett");
@@ -1159,8 +1159,8 @@ class MustacheEmailWriterTest {
     void a_replacement_is_not_announced_as_a_payment() {
         var contract =
                 new OrderMail.OrderPaid.Contract(
-                        ACCEPTED.lines(),
-                        ACCEPTED.subtotal(),
+                        PAYMENT_REQUEST.lines(),
+                        PAYMENT_REQUEST.subtotal(),
                         null,
                         null,
                         null,
@@ -1197,7 +1197,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void staff_are_not_greeted_by_name() {
-        var email = write(ACCEPTED, new Recipient("staff@example.com", null, Language.ENGLISH));
+        var email = write(PAYMENT_REQUEST, new Recipient("staff@example.com", null, Language.ENGLISH));
 
         assertThat(email.text()).startsWith("Thank you for your order.").doesNotContain("Dear");
         assertThat(email.html()).doesNotContain("Dear");

@@ -105,7 +105,7 @@ class OfflinePaymentMailsTest {
 
     @Test
     void the_first_mail_asks_for_a_choice() {
-        assertThat(inEnglish(SomeMails.ACCEPTED))
+        assertThat(inEnglish(SomeMails.PAYMENT_REQUEST))
                 .contains("Choose payment method")
                 .doesNotContain("Pay now");
     }

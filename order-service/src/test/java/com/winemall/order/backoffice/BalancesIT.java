@@ -223,7 +223,7 @@ class BalancesIT {
     @Test
     void a_page_goes_on_with_the_next_order_that_was_paid() {
         var first = shop.paid();
-        shop.accepted();
+        shop.paymentRequested();
         var next = shop.paid();
         shop.paid();
 

@@ -83,7 +83,7 @@ class OfflinePaymentIT {
 
     @Test
     void a_customer_pays_and_collects_in_one_call() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var code = chosen(order, "AT_PICKUP", shop.customer).text("pickupCode");
         assertThat(shop.saga.await(order, PaymentMethodChosen.class).code()).isEqualTo(code);
         assertThat(staff.get("/api/pickups?code=" + code).values("id")).contains(order.toString());
@@ -107,7 +107,7 @@ class OfflinePaymentIT {
 
     @Test
     void a_refund_of_money_that_staff_have_taken_is_answered_as_due() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var body = handOver(chosen(order, "AT_PICKUP", shop.customer).text("pickupCode"));
         var collection = inBackground(() -> staff.post(order, "collection", body));
         shop.saga.await(order, PaymentAuthorized.class);
@@ -123,7 +123,7 @@ class OfflinePaymentIT {
     @Test
     void staff_keep_the_bottles_while_the_saga_is_silent_and_refund_if_they_are_lost(
             @Autowired ShortenedTimeouts timeouts) {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var body = handOver(chosen(order, "AT_PICKUP", shop.customer).text("pickupCode"));
 
         timeouts.shorten();
@@ -153,7 +153,7 @@ class OfflinePaymentIT {
                  "atPickupWithin":"PT72H","transferWithin":"PT48H",
                  "account":{"bank":"Vine Bank","number":"110-123","holder":"WineMall"}}
                 """);
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         shop.customer.pay(order, "tok_declined").expect(402);
         chosen(order, "TRANSFER", shop.customer);
         var entry =
@@ -181,7 +181,7 @@ class OfflinePaymentIT {
     void a_part_of_a_transfer_is_a_task_once_its_order_has_ended(
             @Autowired InMemoryMemberClient members) {
         members.add(shop.customer.id(), "Kim", true);
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         choose(order, "TRANSFER", shop.newCustomer()).expect(404);
         chosen(order, "TRANSFER", shop.newStaff("SUPPORT"));
         var id = UUID.randomUUID();
@@ -203,7 +203,7 @@ class OfflinePaymentIT {
     @Test
     void no_call_holds_bottles_for_longer_until_the_address_is_confirmed(
             @Autowired InMemoryMemberClient members) {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var dueAt = shop.get(order).time("paymentDueAt");
         var unconfirmed = shop.customer.withToken(TestTokens.unconfirmed(shop.customer.id()));
         members.add(unconfirmed.id(), "Kim", false);
@@ -223,7 +223,7 @@ class OfflinePaymentIT {
     /// Another payment method does not lengthen the hold.
     @Test
     void an_unconfirmed_customer_who_has_the_longer_hold_can_still_change_the_method() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var dueAt = chosen(order, "AT_PICKUP", shop.customer).time("paymentDueAt");
         var unconfirmed = shop.customer.withToken(TestTokens.unconfirmed(shop.customer.id()));
 
@@ -233,8 +233,8 @@ class OfflinePaymentIT {
 
     @Test
     void the_limits_of_unpaid_bottles_and_of_lapsed_orders_apply() {
-        var first = shop.accepted();
-        var second = shop.accepted();
+        var first = shop.paymentRequested();
+        var second = shop.paymentRequested();
         var limits = (ObjectNode) shop.admin.get("/api/settings").at("/settings/limits");
         save("limits", limits.put("bottlesMax", 5).put("lapsedOrdersMax", 1).toString());
         chosen(first, "AT_PICKUP", shop.customer);
@@ -252,8 +252,8 @@ class OfflinePaymentIT {
     @Test
     void orders_of_a_sale_count_towards_the_limit_of_unpaid_bottles_unless_they_are_won(
             @Autowired OrderLimitPolicy orderLimits, @Autowired OrderRepository orders) {
-        var first = shop.accepted();
-        var second = shop.accepted();
+        var first = shop.paymentRequested();
+        var second = shop.paymentRequested();
         var limits = (ObjectNode) shop.admin.get("/api/settings").at("/settings/limits");
         save("limits", limits.put("bottlesMax", 5).toString());
         chosen(first, "AT_PICKUP", shop.customer);

@@ -261,7 +261,7 @@ class PickupIT {
 
     @Test
     void until_it_is_paid_an_order_can_be_sent_or_collected_at_what_that_costs() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var sent = "{\"type\":\"DELIVERY\",\"address\":%s}".formatted(ADDRESS);
         var collected = "{\"type\":\"PICKUP\"}";
         var incomplete = choose(order, "{\"type\":\"DELIVERY\"}", customer).expect(400);

@@ -183,7 +183,7 @@ class InvoiceIT {
     @Test
     void a_customer_can_mend_the_address_twice_and_staff_at_any_time() {
         turn(true);
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var given = putAddress(shop.customer, order, "Bistro A").expect(200);
         assertThat(given.text("/billingAddress/vatNumber")).isEqualTo("FR40303265045");
         shop.pay(order);
@@ -228,7 +228,7 @@ class InvoiceIT {
     @Test
     void a_reinstated_order_has_the_billing_address_of_the_lapsed_one() {
         turn(true);
-        var lapsed = shop.accepted();
+        var lapsed = shop.paymentRequested();
         putAddress(shop.customer, lapsed, "Bistro").expect(200);
         job.stop();
         try {
@@ -434,7 +434,7 @@ class InvoiceIT {
     void a_former_customers_document_stays_for_its_years_and_is_then_erased(
             @Autowired InvoiceRetention retention) {
         turn(true);
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         putAddress(shop.customer, order, "Bistro").expect(200);
         shop.deliver(shop.pay(order));
         var pdf = "/api/invoices/%s/pdf".formatted(awaitDocuments(order, 1).text("/invoices/0/id"));
@@ -495,7 +495,7 @@ class InvoiceIT {
             @Autowired TrialSwitch trial) {
         trial.turn(true);
         turn(true);
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var delivery =
                 """
                 {"type":"DELIVERY","address":{"recipient":"Kim","phone":"010-1234-5678",
@@ -559,7 +559,7 @@ class InvoiceIT {
 
     @Test
     void a_shop_without_invoices_takes_no_billing_address() {
-        putAddress(shop.customer, shop.accepted(), "Bistro")
+        putAddress(shop.customer, shop.paymentRequested(), "Bistro")
                 .assertProblem(409, "BILLING_ADDRESS_FIXED");
     }
 

@@ -86,7 +86,7 @@ class LiveIT {
 
     @Test
     void a_bad_token_does_not_affect_the_other_subscriptions_of_its_message() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var feed = open(port, shop.newCustomer().token());
 
         feed.say("subscribe", shop.newCustomer().token(), "x".repeat(10_000), token);
@@ -121,7 +121,7 @@ class LiveIT {
         double before = reads();
         feed.say("subscribe", other.token());
         await().until(() -> reads() > before);
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var campaign = new CampaignId(UUID.randomUUID());
 
         coupons.send(new CouponWaitlisted(campaign, other.id(), 1, 1, null, TestClock.now()));

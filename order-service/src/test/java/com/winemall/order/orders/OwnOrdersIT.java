@@ -37,7 +37,7 @@ class OwnOrdersIT {
 
     @Test
     void staff_neither_record_money_for_an_own_order_nor_keep_it_for_longer() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var id = UUID.randomUUID();
         var cash = "\"id\":\"%s\",\"means\":\"CASH\",\"amount\":%d".formatted(id, Shop.TOTAL);
         var handOver = "{\"code\":\"1\",\"identityChecked\":true,\"payment\":{%s}}".formatted(cash);
@@ -92,7 +92,7 @@ class OwnOrdersIT {
 
     @Test
     void staff_keep_the_rights_of_a_customer() {
-        var order = shop.pay(shop.accepted(), support);
+        var order = shop.pay(shop.paymentRequested(), support);
 
         assertThat(support.post(order, "cancellation").expect(202).text("reason"))
                 .isEqualTo("CUSTOMER_REQUEST");

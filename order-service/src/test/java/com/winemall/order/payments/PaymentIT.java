@@ -96,7 +96,7 @@ class PaymentIT {
 
     @Test
     void a_payment_whose_turn_does_not_come_changes_nothing(@Autowired BulkheadRegistry bulkheads) {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var turns = bulkheads.bulkhead("payments");
         var config = turns.getBulkheadConfig();
         turns.changeConfig(
@@ -123,7 +123,7 @@ class PaymentIT {
             @Autowired BulkheadRegistry bulkheads) {
         var permits = bulkheads.bulkhead("payments").getMetrics();
         int all = permits.getMaxAllowedConcurrentCalls();
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         var response = shop.startPaying(order, customer);
 
@@ -137,7 +137,7 @@ class PaymentIT {
     @Test
     void the_steps_between_the_start_and_the_capture_are_hot_updates(
             @Autowired OrderChangeService orders, @Autowired TransactionOperations transactions) {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var committed = new OrderStockCommitted(order, 5, customer.id());
 
         transactions.executeWithoutResult(transaction -> {
@@ -172,7 +172,7 @@ class PaymentIT {
 
     @Test
     void a_total_above_the_one_that_was_shown_is_refused() {
-        var path = "/api/orders/" + shop.accepted();
+        var path = "/api/orders/" + shop.paymentRequested();
 
         customer.post(
                         path + "/payment",
@@ -185,7 +185,7 @@ class PaymentIT {
 
     @Test
     void money_is_captured_only_after_the_stock_is_committed() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var answer = shop.startPaying(order, customer);
         var authorized = saga.await(order, PaymentAuthorized.class);
         assertThat(provider.booksOf(order).money()).isEqualTo(Money.AUTHORIZED);
@@ -208,7 +208,7 @@ class PaymentIT {
     @Test
     void a_payment_is_answered_202_while_the_stock_is_not_committed() {
         timeouts.shorten();
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         var answer = customer.pay(order, "tok_ok");
 
@@ -224,7 +224,7 @@ class PaymentIT {
     @Test
     void a_late_outcome_from_before_the_payment_does_not_end_the_wait(
             @Autowired OrderRepository orders, @Autowired OrderWatcherRegistry watchers) {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var before = orders.find(order).orElseThrow();
         var answer = shop.startPaying(order, customer);
 
@@ -252,7 +252,7 @@ class PaymentIT {
 
     @Test
     void a_payment_that_needs_another_step_is_paid_after_it() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         var answer = customer.pay(order, "tok_action");
 
@@ -266,7 +266,7 @@ class PaymentIT {
 
     @Test
     void a_payment_whose_browser_never_came_back_is_confirmed() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         shop.webhook("good", order + " pay_1").expect(204);
         saga.await(order, PaymentAuthorized.class);
@@ -283,7 +283,7 @@ class PaymentIT {
 
     @Test
     void the_provider_is_not_asked_about_the_approval_of_an_order_that_is_paid() {
-        var order = shop.pay(shop.accepted());
+        var order = shop.pay(shop.paymentRequested());
         provider.down(true);
         try {
             shop.webhook("good", order + " pay_1").expect(204);
@@ -295,7 +295,7 @@ class PaymentIT {
     /// A window that does not wait for our confirmation, and a browser that never came back.
     @Test
     void a_charge_that_we_never_confirmed_is_refunded_when_its_order_has_ended() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         customer.post(order, "cancellation");
         provider.chargeLate(order, TOTAL);
 
@@ -310,7 +310,7 @@ class PaymentIT {
     @CsvSource({"KRW, true", "EUR, false"})
     void a_test_payment_or_another_currency_pays_no_order_and_goes_back(
             String currency, boolean test) {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         customer.pay(order, "tok_declined");
         provider.paysIn(order, new PaymentMode(currency, test));
         provider.chargeLate(order, TOTAL);
@@ -327,7 +327,7 @@ class PaymentIT {
 
     @Test
     void a_forged_webhook_changes_nothing() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         shop.webhook("forged", order + " pay_1").expect(401);
 
@@ -339,7 +339,7 @@ class PaymentIT {
 
     @Test
     void after_a_declined_card_another_one_can_pay() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         var declined = customer.pay(order, "tok_declined");
 
@@ -353,7 +353,7 @@ class PaymentIT {
 
     @Test
     void while_the_provider_is_down_the_order_stays_payable() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         var unavailable = customer.pay(order, "tok_unavailable");
 
@@ -365,7 +365,7 @@ class PaymentIT {
 
     @Test
     void a_shop_without_a_provider_takes_no_payment() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         provider.setUp(false);
 
         customer.post(order, "payment-sessions").assertProblem(409, "PAYMENTS_NOT_SET_UP");
@@ -427,7 +427,7 @@ class PaymentIT {
     @Test
     void many_simultaneous_payments_charge_once() {
         timeouts.shorten();
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         // In two of the provider's windows.
         var answers = atOnce(20, i -> customer.pay(order, "pay_" + i % 2));
@@ -444,7 +444,7 @@ class PaymentIT {
         timeouts.shorten();
         List<CompletableFuture<?>> races = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            var order = shop.accepted();
+            var order = shop.paymentRequested();
             races.add(
                     CompletableFuture.runAsync(
                             () -> assertOneWins(order), Thread::startVirtualThread));
@@ -480,7 +480,7 @@ class PaymentIT {
 
     @Test
     void a_cancellation_waits_for_the_payment() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var paying = shop.startPaying(order, customer);
         var cancelling = inBackground(() -> customer.post(order, "cancellation"));
 
@@ -498,7 +498,7 @@ class PaymentIT {
 
     @Test
     void the_authorisation_is_released_if_the_stock_is_lost() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var answer = shop.startPaying(order, customer);
 
         saga.cancel(order, CancelReason.STOCK_LOST);
@@ -539,7 +539,7 @@ class PaymentIT {
     @ParameterizedTest
     @ValueSource(strings = {"tok_ok", "tok_lost_reply"})
     void a_payment_continues_after_a_crash_before_the_authorisation(String card) {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         leftBehind(order, "AUTHORIZING", card);
 
@@ -553,7 +553,7 @@ class PaymentIT {
     @Test
     void an_authorisation_is_resent_if_the_saga_does_not_reply() {
         timeouts.shorten();
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         customer.pay(order, "tok_ok").expect(202);
 
         TestClock.RUNNING.advanceTo(
@@ -570,7 +570,7 @@ class PaymentIT {
 
     @Test
     void a_capture_is_repeated_once_the_provider_is_back() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var answer = shop.startPaying(order, customer);
         provider.down(true);
         saga.commitStock(order);
@@ -679,7 +679,7 @@ class PaymentIT {
 
     @Test
     void an_invalid_payment_changes_nothing() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         for (var wrong :
                 List.of(
                         "{}",

@@ -45,7 +45,7 @@ class PaymentSessionIT {
 
     @Test
     void the_browser_is_told_where_to_pay_and_how_much() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         var session = shop.customer.post(order, "payment-sessions");
 
@@ -58,7 +58,7 @@ class PaymentSessionIT {
 
     @Test
     void the_same_request_can_choose_delivery() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var checkout =
                 """
                 {"fulfilment": {"type": "DELIVERY", "address": {
@@ -76,7 +76,7 @@ class PaymentSessionIT {
 
     @Test
     void behind_the_gateway_the_browser_comes_back_to_the_address_it_knows() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var forwarded =
                 shop.customer.with("X-Forwarded-Proto", "https").with("X-Forwarded-Port", "443");
 
@@ -89,7 +89,7 @@ class PaymentSessionIT {
     @Test
     void an_order_that_began_without_a_checkout_remembers_the_terms_shown_at_its_payment() {
         publishTerms("2027-01-01", "2026-12-20");
-        var order = withoutTerms(shop.accepted());
+        var order = withoutTerms(shop.paymentRequested());
         var path = "/api/orders/" + order + "/payment-sessions";
 
         shop.customer.post(path, "{\"termsVersion\":\"2026-12-20\"}");
@@ -100,7 +100,7 @@ class PaymentSessionIT {
 
     @Test
     void an_order_that_names_no_terms_keeps_those_in_force_when_it_was_placed() {
-        var underTemplate = shop.accepted();
+        var underTemplate = shop.paymentRequested();
         publishTerms("2027-01-01", "2026-12-20");
         var underPublished = shop.placed();
 
@@ -112,8 +112,8 @@ class PaymentSessionIT {
 
     @Test
     void an_order_without_a_checkout_gets_the_terms_in_force_if_its_payment_names_none() {
-        var withSession = withoutTerms(shop.accepted());
-        var paidAtOnce = withoutTerms(shop.accepted());
+        var withSession = withoutTerms(shop.paymentRequested());
+        var paidAtOnce = withoutTerms(shop.paymentRequested());
         publishTerms("2027-01-01", "2026-12-20");
 
         shop.customer.post(withSession, "payment-sessions").expect(201);
@@ -127,9 +127,9 @@ class PaymentSessionIT {
     @Test
     void checkouts_at_the_same_time_change_only_their_customers_own_payable_orders() {
         publishTerms("v5", "v4", "v3", "v2", "v1", "v0");
-        var own = Stream.generate(shop::accepted).limit(4).map(this::withoutTerms).toList();
+        var own = Stream.generate(shop::paymentRequested).limit(4).map(this::withoutTerms).toList();
         var undecided = withoutTerms(shop.placed());
-        var foreign = withoutTerms(shop.accepted());
+        var foreign = withoutTerms(shop.paymentRequested());
         var stranger = shop.newCustomer();
         var orders = Stream.concat(own.stream(), Stream.of(undecided, foreign)).toList();
 

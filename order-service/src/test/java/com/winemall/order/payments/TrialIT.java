@@ -53,7 +53,7 @@ class TrialIT {
 
     @Test
     void a_paid_order_is_never_sent() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         sendToSeoul(order);
 
         shop.pay(order);
@@ -66,7 +66,7 @@ class TrialIT {
 
     @Test
     void an_order_is_paid_once_it_has_an_address() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         shop.customer.post(order, "payment-sessions").assertProblem(409, "FULFILMENT_MISSING");
         shop.customer.pay(order, "tok_ok").assertProblem(409, "FULFILMENT_MISSING");

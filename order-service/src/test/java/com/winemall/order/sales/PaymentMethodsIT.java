@@ -286,7 +286,7 @@ class PaymentMethodsIT {
 
     private OrderId awaitingTransfer() {
         offer(TRANSFER).expect(200);
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         try (var commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
                 var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
             var answer =

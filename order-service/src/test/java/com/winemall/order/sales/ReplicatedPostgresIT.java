@@ -121,7 +121,7 @@ class ReplicatedPostgresIT {
             var replaced = Instant.now();
 
             outages.put("orders", Duration.between(silent, orders.awaitOneSentAfter(replaced)));
-            shop.accepted();
+            shop.paymentRequested();
             outages.put("outcomes", Duration.between(silent, Instant.now()));
             awaitNotification();
             outages.put("notifications", Duration.between(silent, Instant.now()));

@@ -199,7 +199,7 @@ class StaffInSalesIT {
         var assigned =
                 entrant.post(
                         "/api/bank-transfers/" + transfer + "/assignment",
-                        "{\"orderId\":\"%s\"}".formatted(shop.accepted()));
+                        "{\"orderId\":\"%s\"}".formatted(shop.paymentRequested()));
         var dismissed = entrant.post("/api/bank-transfers/dismissals", dismissal);
         var byColleague = shop.admin.post("/api/bank-transfers/dismissals", dismissal);
 

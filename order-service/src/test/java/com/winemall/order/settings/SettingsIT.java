@@ -246,7 +246,7 @@ class SettingsIT {
     void an_order_pays_what_was_quoted_for_its_zone() {
         save("delivery", ZONES).expect(200);
         var quotes = "/api/addresses/quotes";
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var toJeju = TO_ADDRESS.replace("\"04524\"", "\"63122\",\"town\":\"Jeju\"");
         var query = "{\"postalCode\":\"63122\",\"orderId\":\"%s\"}".formatted(order);
 
@@ -417,7 +417,7 @@ class SettingsIT {
 
     @Test
     void the_contract_has_the_days_for_a_return_from_before_a_change() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         save("region", region("Asia/Seoul", "KRW")).expect(200);
 
         shop.pay(order);
@@ -452,7 +452,7 @@ class SettingsIT {
         assertThat(shop.order("," + invented).invalidField()).isEqualTo("termsVersion");
         assertThat(
                         shop.customer
-                                .post(shop.accepted(), "payment-sessions", "{" + invented + "}")
+                                .post(shop.paymentRequested(), "payment-sessions", "{" + invented + "}")
                                 .invalidField())
                 .isEqualTo("termsVersion");
     }

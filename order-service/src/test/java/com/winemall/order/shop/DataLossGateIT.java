@@ -74,7 +74,7 @@ class DataLossGateIT {
 
     @Test
     void after_a_data_loss_nothing_is_sold_until_an_administrator_resolves_it() {
-        var unpaid = "/api/orders/" + shop.accepted();
+        var unpaid = "/api/orders/" + shop.paymentRequested();
         var event = "/api/events/" + UUID.randomUUID();
         var one = "{\"quantity\":1}";
 

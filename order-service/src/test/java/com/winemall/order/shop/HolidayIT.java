@@ -73,7 +73,7 @@ class HolidayIT {
 
     @Test
     void running_orders_are_answered_paid_and_refunded() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var placed = shop.customer.withKey("lost").post("/api/orders", ORDER);
         close(now, tomorrow).expect(200);
 

@@ -56,8 +56,8 @@ class SpreadsheetsIT {
 
     @Test
     void orders_keep_their_zeros_and_belong_to_the_month_of_the_shops_clock() throws IOException {
-        var january = shop.accepted();
-        var february = shop.accepted();
+        var january = shop.paymentRequested();
+        var february = shop.paymentRequested();
         move("customer_order set placed_at", "id", january, "2001-01-31T14:59:59.9Z");
         move("customer_order set placed_at", "id", february, "2001-01-31T15:00:00Z");
         var address =

@@ -43,7 +43,7 @@ class CancelLinesIT {
 
     @Test
     void a_line_cancelled_before_the_payment_lowers_the_total() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         var reduced = cancel(order, BAROLO, 1);
 
@@ -84,7 +84,7 @@ class CancelLinesIT {
 
     @Test
     void an_adjustment_is_published_until_its_stock_is_settled() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         cancel(order, BAROLO, 1);
 
         TestClock.RUNNING.advance(OrderTimes.STANDARD.outcomeTimeout());
@@ -102,7 +102,7 @@ class CancelLinesIT {
         "00000000-0000-0000-0000-000000000009, 1"
     })
     void more_than_there_is_cannot_be_cancelled(UUID wine, int quantity) {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         var refused = cancel(order, new ProductId(wine), quantity);
 

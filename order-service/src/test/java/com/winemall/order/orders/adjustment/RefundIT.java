@@ -117,7 +117,7 @@ class RefundIT {
 
     @Test
     void an_unpaid_order_has_nothing_to_refund() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
 
         var refused = shop.refund(order, 1);
 

@@ -65,8 +65,8 @@ class ChangedOrdersIT {
     @Test
     void a_change_that_commits_after_a_later_one_is_not_missed(@Autowired DataSource database)
             throws SQLException {
-        var slow = shop.accepted();
-        var fast = shop.accepted();
+        var slow = shop.paymentRequested();
+        var fast = shop.paymentRequested();
         var change = "update customer_order set terms_version = 'new' where id = ?";
 
         try (var connection = database.getConnection();
@@ -85,11 +85,11 @@ class ChangedOrdersIT {
 
     @Test
     void an_order_that_has_not_changed_does_not_come_again() {
-        var earlier = shop.accepted();
+        var earlier = shop.paymentRequested();
         awaitCopy(earlier, "/order/status", "NOTPAYED");
         copy.clear();
 
-        awaitCopy(shop.accepted(), "/order/status", "NOTPAYED");
+        awaitCopy(shop.paymentRequested(), "/order/status", "NOTPAYED");
 
         assertThat(copy).doesNotContainKey(earlier.toString());
     }

@@ -331,13 +331,13 @@ public final class StoredOrder {
         return then(it -> it.payment().applyAnswer(payment, answer));
     }
 
-    public StoredOrder accepted() {
+    public StoredOrder paymentRequested() {
         return after(completed(2, 1_000, 0));
     }
 
     public StoredOrder paying() {
         if (order.status().isUndecided()) {
-            accepted();
+            paymentRequested();
         }
         return then(it -> assertThat(it.payment().start(CARD)).isPresent());
     }

@@ -46,7 +46,7 @@ class PaymentExtensionIT {
 
     @Test
     void the_stock_is_held_for_longer_before_the_deadline_moves() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var dueAt = shop.get(order).time("paymentDueAt");
         var answer = extend(order);
 
@@ -66,7 +66,7 @@ class PaymentExtensionIT {
 
     @Test
     void backorders_for_the_wine_leave_the_deadline_as_it_is() {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var before = shop.get(order).time("paymentDueAt");
         var answer = extend(order);
 
@@ -79,7 +79,7 @@ class PaymentExtensionIT {
     @Test
     void a_late_reply_moves_the_deadline(@Autowired ShortenedTimeouts timeouts) {
         timeouts.shorten();
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var before = shop.get(order).time("paymentDueAt");
 
         var unanswered = shop.customer.post(order, "payment-extensions");
@@ -93,7 +93,7 @@ class PaymentExtensionIT {
     @Test
     void an_order_that_cannot_be_paid_gets_no_more_time() {
         var undecided = shop.placed();
-        var ended = shop.accepted();
+        var ended = shop.paymentRequested();
         shop.customer.post(ended, "cancellation");
 
         for (var order : new OrderId[] {undecided, ended}) {
@@ -106,7 +106,7 @@ class PaymentExtensionIT {
     @Test
     void a_charge_without_a_return_or_a_webhook_is_found_when_the_grace_period_ends(
             @Autowired RememberingProvider provider) {
-        var order = shop.accepted();
+        var order = shop.paymentRequested();
         var dueAt = shop.get(order).time("paymentDueAt");
         var end = dueAt.plus(GracePeriod.LENGTH);
         shop.customer.post(order, "payment-sessions", "{\"opensWindow\":true}").expect(201);

@@ -153,7 +153,7 @@ class CustomerLeftIT {
     @Test
     void no_contact_is_kept_of_a_customer_who_is_owed_nothing() {
         shop.delivered();
-        var unpaid = shop.accepted();
+        var unpaid = shop.paymentRequested();
 
         leave();
 

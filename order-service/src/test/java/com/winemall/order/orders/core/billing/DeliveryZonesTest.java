@@ -144,7 +144,7 @@ class DeliveryZonesTest {
                                 StoredOrder.TIMES,
                                 StoredOrder.NOON));
         it.fulfilment = first.fulfilment;
-        return it.beside(first).accepted();
+        return it.beside(first).paymentRequested();
     }
 
     private static Outcome add(StoredOrder added, StoredOrder to) {

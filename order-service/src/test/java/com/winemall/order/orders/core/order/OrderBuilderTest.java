@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class OrderBuilderTest {
 
-    private static final Order ACCEPTED = anOrder().accepted().order;
+    private static final Order UNPAID = anOrder().paymentRequested().order;
     private static final Placement PLACEMENT =
             Placement.of(
                     ID,
@@ -55,7 +55,7 @@ class OrderBuilderTest {
                     entry(OrderId.class, ID),
                     entry(CancelReason.class, CancelReason.STOCK_OUT),
                     entry(Order.Cancellation.class, BY_STAFF),
-                    entry(Conditions.class, ACCEPTED.conditions()),
+                    entry(Conditions.class, UNPAID.conditions()),
                     entry(BillingBasis.class, BillingBasis.of(1, true)),
                     entry(Fulfilment.class, TO_ADDRESS),
                     entry(FulfilmentHold.class, FulfilmentHold.DISPUTE),
@@ -87,7 +87,7 @@ class OrderBuilderTest {
                 .usingRecursiveComparison()
                 .ignoringFields(setter.getName())
                 .isEqualTo(
-                        new OrderState(Checkout.NONE, ACCEPTED.bill(), ACCEPTED.status(), 2, NOON));
+                        new OrderState(Checkout.NONE, UNPAID.bill(), UNPAID.status(), 2, NOON));
     }
 
     @Test
@@ -108,6 +108,6 @@ class OrderBuilderTest {
     }
 
     private static OrderBuilder builder() {
-        return new OrderBuilder(Checkout.NONE, ACCEPTED.bill(), ACCEPTED.status(), 2, NOON);
+        return new OrderBuilder(Checkout.NONE, UNPAID.bill(), UNPAID.status(), 2, NOON);
     }
 }

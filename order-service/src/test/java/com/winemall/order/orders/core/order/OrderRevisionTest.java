@@ -18,7 +18,7 @@ class OrderRevisionTest {
 
     @Test
     void all_changes_of_a_transaction_share_one_version() {
-        var it = anOrder().accepted().at(NOON.plusSeconds(1));
+        var it = anOrder().paymentRequested().at(NOON.plusSeconds(1));
 
         it.then(locked -> {
             locked.fulfilment().choose(TO_ADDRESS);
@@ -55,7 +55,7 @@ class OrderRevisionTest {
 
     @Test
     void a_doubt_is_announced_and_keeps_the_time_of_the_last_change() {
-        var it = anOrder().accepted().at(NOON.plusSeconds(1));
+        var it = anOrder().paymentRequested().at(NOON.plusSeconds(1));
 
         it.then(locked -> locked.holds().setInDoubt(true));
 

@@ -27,7 +27,7 @@ class OrderTransitionTest {
 
     @Test
     void an_unpaid_order_cannot_be_shipped() {
-        var it = anOrder().accepted();
+        var it = anOrder().paymentRequested();
 
         assertThatIllegalStateException()
                 .isThrownBy(

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 class PaymentStepsTest {
 
     private final RememberingProvider provider = new RememberingProvider();
-    private final StoredOrder it = anOrder().accepted();
+    private final StoredOrder it = anOrder().paymentRequested();
 
     @Test
     void a_lost_answer_is_looked_up_and_charges_once() {

@@ -102,7 +102,7 @@ class AdjustmentRulesTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "2, 1", "3, 2", "6, 2"})
     void bottles_that_the_shop_takes_out_count_towards_the_minimum(int minimum, int toKeep) {
-        var it = ofOfferWithMinimum(minimum).accepted();
+        var it = ofOfferWithMinimum(minimum).paymentRequested();
 
         it.change(locked -> locked.adjustments().cancel(List.of(THE_BAROLO), StoredOrder.BY_STAFF));
 
@@ -141,7 +141,7 @@ class AdjustmentRulesTest {
 
     @Test
     void what_cannot_be_cancelled_is_refused() {
-        assertThat(cancel(anOrder().accepted(), new OrderLine(BAROLO, 2)))
+        assertThat(cancel(anOrder().paymentRequested(), new OrderLine(BAROLO, 2)))
                 .isInstanceOf(Outcome.TooMuch.class);
         assertThat(
                         List.of(
@@ -162,7 +162,7 @@ class AdjustmentRulesTest {
 
     @Test
     void an_adjustment_is_published_until_its_stock_or_that_of_a_later_one_is_settled() {
-        var it = anOrder().accepted();
+        var it = anOrder().paymentRequested();
         cancel(it, THE_BAROLO);
         var first = it.event(OrderReduced.class);
         repeatAt(it, 29).assertUnchanged();

@@ -91,8 +91,8 @@ class DeadlineRulesTest {
 
     @Test
     void a_holiday_moves_a_long_time_to_pay_and_not_a_short_one() {
-        var present = skip(anOrder().accepted().closed(0, 5));
-        var away = anOrder().accepted();
+        var present = skip(anOrder().paymentRequested().closed(0, 5));
+        var away = anOrder().paymentRequested();
         extend(away, day(2));
         holdIsExtended(away);
 

@@ -24,7 +24,7 @@ class ExtensionRulesTest {
 
     private static final Instant LATER = DUE.plus(TIMES_TO_PAY.paymentWindow());
 
-    private final StoredOrder it = anOrder().accepted();
+    private final StoredOrder it = anOrder().paymentRequested();
 
     @Test
     void the_deadline_moves_once_when_the_stock_is_held_for_longer() {
@@ -85,7 +85,7 @@ class ExtensionRulesTest {
 
     @Test
     void orders_of_sale_events_and_those_that_cannot_be_paid_get_no_more_time() {
-        assertThat(request(anOrderOfAnEvent(WhenOutOfStock.CANCEL).accepted()))
+        assertThat(request(anOrderOfAnEvent(WhenOutOfStock.CANCEL).paymentRequested()))
                 .isInstanceOf(Outcome.OthersWait.class);
         assertThat(request(anOrder())).isInstanceOf(Outcome.WrongStatus.class);
         assertThat(request(it.at(DUE))).isInstanceOf(Outcome.WrongStatus.class);

@@ -157,7 +157,7 @@ class FulfilmentRulesTest {
 
     @Test
     void until_its_payment_begins_an_order_can_be_sent_or_collected_at_what_that_costs() {
-        var it = anOrder().accepted();
+        var it = anOrder().paymentRequested();
 
         assertThat(choose(it, TO_ADDRESS)).isInstanceOf(Outcome.Done.class);
         assertThat(it.order.total()).isEqualTo(TOTAL + 3_000);
@@ -229,7 +229,7 @@ class FulfilmentRulesTest {
     void an_unpaid_disputed_packed_or_delivered_order_is_not_switched() {
         var orders =
                 List.of(
-                        anOrder(TO_ADDRESS).accepted(),
+                        anOrder(TO_ADDRESS).paymentRequested(),
                         anOrder(TO_ADDRESS)
                                 .paid()
                                 .disputed(StoredOrder.dispute(DisputeStatus.OPEN)),
@@ -283,7 +283,7 @@ class FulfilmentRulesTest {
 
     @Test
     void the_saga_hears_of_no_address_before_the_payment() {
-        var it = anOrder(TO_ADDRESS).accepted();
+        var it = anOrder(TO_ADDRESS).paymentRequested();
 
         changeAddress(it, TO_OFFICE, false);
 
@@ -300,7 +300,7 @@ class FulfilmentRulesTest {
     void an_address_does_not_get_a_customer_a_delivery_that_was_not_paid_for() {
         assertThat(changeAddress(anOrder(IN_STORE).paid(), TO_ADDRESS, true))
                 .isInstanceOf(Outcome.NotForDelivery.class);
-        assertThat(changeAddress(anOrder().accepted(), TO_ADDRESS, true))
+        assertThat(changeAddress(anOrder().paymentRequested(), TO_ADDRESS, true))
                 .isEqualTo(new Outcome.NoAddress());
         var undecided = anOrder().paid();
 
@@ -549,7 +549,7 @@ class FulfilmentRulesTest {
         var there = Fulfilment.pickup(StoredOrder.STORE.id());
         var ready = anOrder().paid().then(order -> order.pickup().ready(null, "111111"));
 
-        for (var it : List.of(anOrder(there).accepted(), anOrder(there).paid(), ready)) {
+        for (var it : List.of(anOrder(there).paymentRequested(), anOrder(there).paid(), ready)) {
             long version = it.order.version();
             assertThat(it.then(move).event(OrderEvent.StoreMoved.class))
                     .isEqualTo(
@@ -595,7 +595,7 @@ class FulfilmentRulesTest {
 
     @Test
     void only_staff_change_the_country_of_a_paid_order_and_only_to_one_that_the_shop_sends_to() {
-        var it = anOrder(TO_ADDRESS).accepted();
+        var it = anOrder(TO_ADDRESS).paymentRequested();
         it.fulfilment =
                 new FulfilmentSettings(
                         false,
@@ -634,7 +634,7 @@ class FulfilmentRulesTest {
 
     @Test
     void a_review_holds_no_unpaid_order_and_replaces_no_other_hold() {
-        var unpaid = anOrder().accepted();
+        var unpaid = anOrder().paymentRequested();
         var trial = anOrder();
         trial.mode = new PaymentMode("KRW", true);
         trial.authorized().mode = StoredOrder.WON;

@@ -85,9 +85,9 @@ class GraceRulesTest {
 
     @Test
     void an_order_without_a_payment_in_progress_expires_at_its_deadline() {
-        var sawTheForm = anOrder().accepted().then(it -> it.payment().checkOut(null, null, null));
+        var sawTheForm = anOrder().paymentRequested().then(it -> it.payment().checkOut(null, null, null));
         var declined = inWindow().paying().answered(new Declined("no"));
-        var late = anOrder().accepted().at(DUE).then(it -> it.payment().windowOpened());
+        var late = anOrder().paymentRequested().at(DUE).then(it -> it.payment().windowOpened());
 
         for (var it : List.of(sawTheForm, declined, late)) {
             assertThat(it.due().order.status()).isEqualTo(OrderStatus.TIMEOUT);
@@ -141,7 +141,7 @@ class GraceRulesTest {
     }
 
     private static StoredOrder inWindow() {
-        return anOrder().accepted().then(it -> it.payment().windowOpened());
+        return anOrder().paymentRequested().then(it -> it.payment().windowOpened());
     }
 
     private static StoredOrder held(StoredOrder it) {

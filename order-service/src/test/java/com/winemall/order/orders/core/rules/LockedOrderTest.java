@@ -53,7 +53,7 @@ class LockedOrderTest {
 
     @Test
     void an_accepted_order_can_be_paid_until_its_deadline() {
-        var it = anOrder().at(NOON.plusSeconds(3)).accepted();
+        var it = anOrder().at(NOON.plusSeconds(3)).paymentRequested();
 
         var lines =
                 List.of(
@@ -146,7 +146,7 @@ class LockedOrderTest {
     void an_order_counts_as_refused_only_if_it_ended_by_itself_before_it_could_be_paid() {
         assertThat(aGrantedRequest().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRefused())
                 .isTrue();
-        assertThat(aGrantedRequest().accepted().cancelled().order.wasRefused()).isFalse();
+        assertThat(aGrantedRequest().paymentRequested().cancelled().order.wasRefused()).isFalse();
         assertThat(aGrantedRequest().cancelled().order.wasRefused()).isFalse();
         assertThat(anOrder().order.wasRefused()).isFalse();
     }
@@ -218,7 +218,7 @@ class LockedOrderTest {
 
     @Test
     void an_ended_order_is_published_until_the_saga_has_ended() {
-        var it = anOrder().accepted().cancelled();
+        var it = anOrder().paymentRequested().cancelled();
         long version = it.order.version();
 
         assertThat(it.order.dueAt()).isEqualTo(NOON.plusSeconds(30));
@@ -231,13 +231,13 @@ class LockedOrderTest {
 
     @Test
     void an_order_can_be_cancelled_once_until_it_is_sent_or_collected() {
-        for (var it : List.of(anOrder(), anOrder().accepted(), anOrder().paid(), ready())) {
+        for (var it : List.of(anOrder(), anOrder().paymentRequested(), anOrder().paid(), ready())) {
             assertThat(cancel(it)).isInstanceOf(CancellationOutcome.Done.class);
             assertThat(cancel(it)).isInstanceOf(CancellationOutcome.Already.class);
             it.assertUnchanged();
         }
         for (var it :
-                List.of(anOrder().paying(), anOrder().delivered(), anOrder().accepted().due())) {
+                List.of(anOrder().paying(), anOrder().delivered(), anOrder().paymentRequested().due())) {
             assertThat(cancel(it)).isInstanceOf(CancellationOutcome.NotPossible.class);
             it.assertUnchanged();
         }
@@ -255,7 +255,7 @@ class LockedOrderTest {
 
     @Test
     void an_unpaid_order_ends_at_its_deadline_and_not_before() {
-        var it = anOrder().accepted();
+        var it = anOrder().paymentRequested();
 
         assertThatThrownBy(() -> it.at(DUE.minusMillis(1)).then(LockedOrder::handleDue))
                 .isInstanceOf(IllegalStateException.class);
@@ -287,7 +287,7 @@ class LockedOrderTest {
 
     @Test
     void stock_is_committed_only_for_an_order_that_is_being_paid() {
-        assertThatThrownBy(() -> anOrder().accepted().committed())
+        assertThatThrownBy(() -> anOrder().paymentRequested().committed())
                 .isInstanceOf(IllegalStateException.class);
         anOrder().paid().after(new OrderStockCommitted(ID, 6, CUSTOMER)).assertUnchanged();
     }
@@ -304,7 +304,7 @@ class LockedOrderTest {
     void an_order_keeps_the_first_terms_that_its_customer_accepted() {
         var stored =
                 aGrantedRequest()
-                        .accepted()
+                        .paymentRequested()
                         .then(it -> {
                             it.acceptTerms("2026-01");
                             it.acceptTerms("2026-02");

@@ -90,7 +90,7 @@ class OfflinePaymentRulesTest {
 
     private static final Fulfilment IN_STORE = Fulfilment.pickup(StoredOrder.STORE.id());
 
-    private StoredOrder stored = StoredOrder.anOrder(IN_STORE).accepted();
+    private StoredOrder stored = StoredOrder.anOrder(IN_STORE).paymentRequested();
 
     @Test
     void the_counter_takes_no_missing_money_while_it_could_not_hand_the_order_over() {
@@ -557,7 +557,7 @@ class OfflinePaymentRulesTest {
 
     /// The rate rises from 19 to 21 % on the day on which staff confirm the transfer.
     private BigDecimal vatOfTransferBooked(int daysEarlier) {
-        stored = StoredOrder.anOrder(IN_STORE).accepted();
+        stored = StoredOrder.anOrder(IN_STORE).paymentRequested();
         chosen(TRANSFER);
         var today = LocalDate.ofInstant(stored.now, StoredOrder.LAW.zone());
         stored.vat =

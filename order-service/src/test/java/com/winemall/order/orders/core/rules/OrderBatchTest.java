@@ -24,7 +24,7 @@ class OrderBatchTest {
 
     @Test
     void an_ordinary_purchase_needs_no_further_message() {
-        assertThat(stored.accepted().batch.updates()).isEmpty();
+        assertThat(stored.paymentRequested().batch.updates()).isEmpty();
         assertThat(stored.paying().batch.updates()).isEmpty();
         assertThat(stored.answered(new PaymentProvider.Authorized("pay_1")).batch.updates())
                 .isEmpty();
@@ -43,14 +43,14 @@ class OrderBatchTest {
 
     @Test
     void a_customer_with_minutes_to_pay_online_gets_no_new_request() {
-        stored.accepted().cancel(BY_STAFF, BAROLO, 1);
+        stored.paymentRequested().cancel(BY_STAFF, BAROLO, 1);
 
         assertThat(stored.batch.events()).hasExactlyElementsOfTypes(OrderReduced.class);
     }
 
     @Test
     void a_customer_with_days_to_pay_online_is_told_the_new_amount() {
-        stored.accepted().then(it -> it.deadlines().extendTo(day(2)));
+        stored.paymentRequested().then(it -> it.deadlines().extendTo(day(2)));
         var command = stored.batch.commands().getLast();
         stored.then(it ->
                 it.extension()

@@ -57,7 +57,7 @@ class PaymentRulesTest {
 
     @Test
     void no_more_is_charged_than_the_customer_was_shown() {
-        var it = anOrder().accepted();
+        var it = anOrder().paymentRequested();
         long total = it.order.total();
 
         it.then(locked -> locked.payment().start(StoredOrder.CARD, total - 1)).assertUnchanged();
@@ -104,7 +104,7 @@ class PaymentRulesTest {
 
     @Test
     void a_checkout_sets_the_address_and_the_terms_and_tells_that_the_customer_is_paying() {
-        var it = anOrder().accepted();
+        var it = anOrder().paymentRequested();
         it.fulfilment =
                 new FulfilmentSettings(
                         false, true, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
@@ -121,7 +121,7 @@ class PaymentRulesTest {
 
     @Test
     void the_first_confirmation_of_age_stays_with_the_order() {
-        var it = anOrder().accepted();
+        var it = anOrder().paymentRequested();
         var pickup = Fulfilment.pickup(STORE.id());
 
         it.change(order -> order.payment().checkOut(pickup, null, 18));
@@ -133,7 +133,7 @@ class PaymentRulesTest {
 
     @Test
     void a_refused_checkout_changes_nothing() {
-        var late = anOrder().accepted().at(DUE);
+        var late = anOrder().paymentRequested().at(DUE);
         var tooCheap = anOrder().after(completed(2, 79_901, 3_000));
 
         for (var it : List.of(late, tooCheap, anOrder().paying())) {
@@ -158,13 +158,13 @@ class PaymentRulesTest {
 
     @Test
     void a_payment_cannot_begin_at_the_deadline_or_twice_or_before_the_saga_has_decided() {
-        var onlySent = anOrder().accepted();
+        var onlySent = anOrder().paymentRequested();
         onlySent.fulfilment =
                 new FulfilmentSettings(
                         false, true, Duration.ZERO, List.of(), Tariff.flat(0, null, List.of()));
 
-        assertThat(refusal(anOrder().accepted().at(DUE))).isInstanceOf(Outcome.WindowClosed.class);
-        assertThat(refusal(anOrder().accepted().due())).isInstanceOf(Outcome.WindowClosed.class);
+        assertThat(refusal(anOrder().paymentRequested().at(DUE))).isInstanceOf(Outcome.WindowClosed.class);
+        assertThat(refusal(anOrder().paymentRequested().due())).isInstanceOf(Outcome.WindowClosed.class);
         assertThat(refusal(anOrder().paying())).isInstanceOf(Outcome.NotPayable.class);
         assertThat(refusal(anOrder())).isInstanceOf(Outcome.NotPayable.class);
         assertThat(refusal(onlySent)).isInstanceOf(Outcome.AddressMissing.class);
@@ -172,7 +172,7 @@ class PaymentRulesTest {
 
     @Test
     void a_payment_that_began_in_time_counts_if_it_is_confirmed_after_the_deadline() {
-        var it = anOrder().accepted().at(DUE.minusMillis(1)).paying();
+        var it = anOrder().paymentRequested().at(DUE.minusMillis(1)).paying();
 
         it.at(DUE.plusSeconds(5)).answered(new Charged("pay_1"));
 
@@ -284,7 +284,7 @@ class PaymentRulesTest {
 
     @Test
     void a_charge_that_we_never_confirmed_goes_back_once_its_order_has_ended() {
-        var it = anOrder().accepted();
+        var it = anOrder().paymentRequested();
         assertThat(report(it, Money.CAPTURED)).isTrue();
         it.assertUnchanged();
         assertThat(report(it.due(), Money.AUTHORIZED)).isTrue();

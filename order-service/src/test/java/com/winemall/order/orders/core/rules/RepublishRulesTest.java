@@ -21,7 +21,7 @@ class RepublishRulesTest {
 
     @Test
     void an_order_that_is_not_paid_has_no_mails_to_republish() {
-        assertThat(republished(anOrder().accepted())).isEmpty();
+        assertThat(republished(anOrder().paymentRequested())).isEmpty();
         assertThat(republished(anOrder().authorized())).isEmpty();
     }
 
@@ -41,7 +41,7 @@ class RepublishRulesTest {
 
     @Test
     void the_receipt_leaves_out_a_wine_that_was_cancelled_before_the_payment() {
-        var it = anOrder().accepted();
+        var it = anOrder().paymentRequested();
         it.cancel(StoredOrder.BY_CUSTOMER, BAROLO, 1);
         var sent = it.paid().event(OrderPaid.class);
 

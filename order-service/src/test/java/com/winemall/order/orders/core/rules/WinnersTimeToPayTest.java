@@ -20,7 +20,7 @@ class WinnersTimeToPayTest {
     @Test
     void the_time_starts_with_the_first_report_of_the_mail() {
         var sent = NOON.plusSeconds(90);
-        stored.accepted().at(sent).then(it -> it.deadlines().told(sent));
+        stored.paymentRequested().at(sent).then(it -> it.deadlines().told(sent));
         assertThat(extendHold()).isEqualTo(sent.plus(WINDOW));
 
         stored.then(it -> it.deadlines().told(sent.plusSeconds(60))).assertUnchanged();
@@ -30,14 +30,14 @@ class WinnersTimeToPayTest {
 
     @Test
     void a_report_that_overtakes_the_saga_still_counts() {
-        stored.then(it -> it.deadlines().told(NOON)).accepted().due();
+        stored.then(it -> it.deadlines().told(NOON)).paymentRequested().due();
 
         assertThat(extendHold()).isEqualTo(NOON.plus(WINDOW));
     }
 
     @Test
     void a_winner_who_was_not_told_keeps_the_bottles_for_three_days() {
-        stored.accepted().due();
+        stored.paymentRequested().due();
         assertThat(extendHold()).isEqualTo(DUE.plus(WINDOW));
 
         stored.at(NOON.plus(Duration.ofDays(3)).plus(WINDOW)).then(LockedOrder::handleDue);
