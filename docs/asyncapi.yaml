@@ -4634,7 +4634,7 @@ components:
           quantity:
             type: integer
             format: int32
-          unitsOfHeir:
+          targetReleaseUnits:
             type: integer
             format: int32
             description: "the target release's new total, counted as in `StockAllotted`, if the command named one"
@@ -4651,12 +4651,12 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 38
-        - name: heir
+        - name: target-release
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             quantity: 38
-            unitsOfHeir: 138
+            targetReleaseUnits: 138
     HoldExtended:
       name: HoldExtended
       description: The order's stock hold was extended.
@@ -5355,7 +5355,7 @@ components:
             $ref: "#/components/schemas/CommandId"
           saleId:
             $ref: "#/components/schemas/SaleId"
-          heir:
+          targetReleaseId:
             title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
@@ -5376,11 +5376,11 @@ components:
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
-        - name: heir
+        - name: target-release
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"
             saleId: "0199a0b0-0000-7000-8000-000000000005"
-            heir: "0199a0b0-0000-7000-8000-000000000015"
+            targetReleaseId: "0199a0b0-0000-7000-8000-000000000015"
         - name: written-off
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000005/allotment"

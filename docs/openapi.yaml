@@ -3925,12 +3925,12 @@ paths:
         Closes and hides a sale that has had no participants, and returns its units to stock. An allocation's open offers are withdrawn by email.
 
         - `EVENT_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an allocation order.
-        - `EVENT_IS_HEIR`: the sale is the target of an allocation's `leftover`.
+        - `SALE_IS_TARGET_RELEASE`: the sale is the target of an allocation's `leftover`.
         - `EVENT_STILL_OPEN`: applies from when the sale's units are allotted (at the earliest 5 s before its start) until shortly after it closes.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_HAS_CUSTOMERS`, `EVENT_IS_HEIR`, `EVENT_STILL_OPEN`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_HAS_CUSTOMERS`, `SALE_IS_TARGET_RELEASE`, `EVENT_STILL_OPEN`.
       operationId: eventDelete
       parameters:
       - description: The sale ID.
@@ -3952,7 +3952,7 @@ paths:
       - 403 CONFLICT_OF_INTEREST
       - 404 EVENT_NOT_FOUND
       - 409 EVENT_HAS_CUSTOMERS
-      - 409 EVENT_IS_HEIR
+      - 409 SALE_IS_TARGET_RELEASE
       - 409 EVENT_STILL_OPEN
       x-roles:
       - ADMIN
@@ -4001,13 +4001,13 @@ paths:
         - `UNITS_PROMISED`: `promised` is the minimum quantity.
         - `TERMS_PROMISED`: `term` identifies the field. Once a ballot has an entry, or while customers await a release's draw or are on its waitlist, an update cannot shorten `paymentWindow`, bring `endsAt` forward, remove a payment method from any customer, or reduce `quantity`.
 
-        **Multiple wines.** Quantity, price and limits apply to `productId`, or to the first wine by default. `items` replaces all wines, which can be added, removed or reordered until one of them has its stock allotted. A wine that is to receive an allocation's leftovers cannot be removed or moved to first place (`EVENT_IS_HEIR`). An allocation's list must be empty before another wine becomes the first. If the update is rejected for one wine, none changes, with one exception: when several open wines request more units, successful increases are kept despite `NOT_ENOUGH_STOCK`.
+        **Multiple wines.** Quantity, price and limits apply to `productId`, or to the first wine by default. `items` replaces all wines, which can be added, removed or reordered until one of them has its stock allotted. A wine that is to receive an allocation's leftovers cannot be removed or moved to first place (`SALE_IS_TARGET_RELEASE`). An allocation's list must be empty before another wine becomes the first. If the update is rejected for one wine, none changes, with one exception: when several open wines request more units, successful increases are kept despite `NOT_ENOUGH_STOCK`.
 
         **Allocations** cannot change wine or price once their stock is reserved, and `quantity` must cover all shares and manual grants. After opening, `endsAt` can only move later. Other fields are still updated when the request fails with `NOT_ENOUGH_STOCK`.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_IS_HEIR`, `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `SALE_IS_TARGET_RELEASE`, `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
       operationId: eventChange
       parameters:
       - description: The sale ID.
@@ -4047,7 +4047,7 @@ paths:
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
       - 404 EVENT_NOT_FOUND
-      - 409 EVENT_IS_HEIR
+      - 409 SALE_IS_TARGET_RELEASE
       - 409 NOT_ENOUGH_STOCK
       - 409 OVER_ALLOCATED
       - 409 TERMS_PROMISED
@@ -22216,7 +22216,7 @@ components:
       type: object
       description: The destination of an allocation's unclaimed units.
       properties:
-        releaseId:
+        targetReleaseId:
           type: string
           format: uuid
           description: "The ID of the target release, which must sell the same product;\

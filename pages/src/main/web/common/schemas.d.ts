@@ -2352,7 +2352,7 @@ export interface components {
             password: string;
         };
         Leftover: {
-            releaseId?: string;
+            targetReleaseId?: string;
             to: "SALE" | "RELEASE" | "STAFF";
         };
         LegalNotice: {

@@ -567,8 +567,8 @@ create table sale (
     payment_window_seconds bigint,     -- for customers who may be away; null for the shop's
     ways_to_pay            jsonb,      -- null for the shop's ways
     leftover               text        not null default 'SALE',
-    transfer_offer         uuid        references sale (id), -- the release that gets the rest
-    transfer_to            uuid        references sale (id), -- its item of the same wine
+    target_release_id      uuid        references sale (id), -- the release that gets the rest
+    target_release_item_id uuid        references sale (id), -- its item of the same wine
 
     -- The wines of one offer have a row each, and the first row gives the offer its id.
     offer_id               uuid        not null references sale (id),
@@ -637,7 +637,7 @@ create table sale (
     constraint sale_times_are_in_order check (opens_at <= starts_at
         and (starts_at < ends_at or kind = 'ALLOCATION' and starts_at = ends_at)),
     constraint sale_transfer_names_a_release
-        check ((leftover = 'RELEASE') = (transfer_to is not null)),
+        check ((leftover = 'RELEASE') = (target_release_item_id is not null)),
     constraint sale_cancellation_is_whole
         check ((cancelled_at is null) = (cancellation_message is null))
 );

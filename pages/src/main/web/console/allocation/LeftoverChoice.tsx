@@ -7,7 +7,7 @@ import { text } from "../text";
 
 /** Converts the field's value to the form that the API expects. */
 export const leftoverOf = (chosen: string): Allocation["leftover"] =>
-  chosen === "SALE" || chosen === "STAFF" ? { to: chosen } : { to: "RELEASE", releaseId: chosen };
+  chosen === "SALE" || chosen === "STAFF" ? { to: chosen } : { to: "RELEASE", targetReleaseId: chosen };
 
 /**
  * Lets staff choose what happens to the bottles that customers do not take. A release can be chosen
@@ -21,7 +21,7 @@ export function LeftoverChoice({ of: allocation }: { of?: AllocationItem }) {
       !event.ballot &&
       itemsOf(event).some((it) => it.productId === allocation?.productId && it.status !== "CLOSED"),
   );
-  const chosen = allocation?.leftover.releaseId ?? allocation?.leftover.to ?? "STAFF";
+  const chosen = allocation?.leftover.targetReleaseId ?? allocation?.leftover.to ?? "STAFF";
   const words = text.allocation;
   const options = [
     ["STAFF", words.destinations.STAFF],

@@ -682,7 +682,7 @@ final class Samples {
         add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, EVENT, 14));
         add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, EVENT, 500, 120));
         add(Topics.ORDER_REPLIES, new AllotmentReturned(ALLOTMENT, EVENT, 38));
-        add(Topics.ORDER_REPLIES, "heir", new AllotmentReturned(ALLOTMENT, EVENT, 38, 138));
+        add(Topics.ORDER_REPLIES, "target-release", new AllotmentReturned(ALLOTMENT, EVENT, 38, 138));
         add(Topics.ORDER_REPLIES, new HoldExtended(EXTENSION, ORDER, LATER));
         add(Topics.ORDER_REPLIES, new HoldNotExtended(EXTENSION, ORDER));
     }
@@ -752,7 +752,7 @@ final class Samples {
         add(Topics.PRODUCT_COMMANDS, new ReturnAllotment(ALLOTMENT, EVENT, null, null));
         add(
                 Topics.PRODUCT_COMMANDS,
-                "heir",
+                "target-release",
                 new ReturnAllotment(ALLOTMENT, EVENT, new SaleId(id(15)), null));
         add(Topics.PRODUCT_COMMANDS, "written-off", new ReturnAllotment(ALLOTMENT, EVENT, null, 2));
         add(Topics.PRODUCT_COMMANDS, new PromiseAllotment(ALLOTMENT, EVENT, 18, AT));

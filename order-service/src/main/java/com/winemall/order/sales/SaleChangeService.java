@@ -176,8 +176,8 @@ public class SaleChangeService {
                 && targetRelease != null
                 && reply instanceof AllotmentReply.AllotmentReturned returned
                 && returned.quantity() > 0
-                && returned.unitsOfHeir() != null) {
-            takeTransfer(targetRelease, returned.unitsOfHeir());
+                && returned.targetReleaseUnits() != null) {
+            takeTransfer(targetRelease, returned.targetReleaseUnits());
         }
     }
 

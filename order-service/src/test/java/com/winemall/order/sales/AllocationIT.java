@@ -625,9 +625,9 @@ class AllocationIT {
 
         merchant.command(id, "close");
 
-        assertThat(unknown.invalidField()).isEqualTo("leftover.releaseId");
+        assertThat(unknown.invalidField()).isEqualTo("leftover.targetReleaseId");
         awaitStatus("CLOSED");
-        assertThat(warehouse.transferOf(id)).isEqualTo(release);
+        assertThat(warehouse.targetReleaseOf(id)).isEqualTo(release);
         assertThat(merchant.view(release).text("quantity")).isEqualTo("14");
     }
 
@@ -796,7 +796,7 @@ class AllocationIT {
         var release = merchant.created(SalePlanJson.plan());
         plan(5, restFor(release));
 
-        assertThat(merchant.delete(release).code()).isEqualTo("EVENT_IS_HEIR");
+        assertThat(merchant.delete(release).code()).isEqualTo("SALE_IS_TARGET_RELEASE");
         merchant.delete(id).expect(204);
         merchant.delete(release).expect(204);
     }
@@ -828,7 +828,7 @@ class AllocationIT {
     }
 
     private static String restFor(Object release) {
-        return ",\"leftover\":{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release);
+        return ",\"leftover\":{\"to\":\"RELEASE\",\"targetReleaseId\":\"%s\"}".formatted(release);
     }
 
     /// @param rows a member and a quantity, in turn

@@ -239,9 +239,9 @@ class OfferIT {
         var chosen =
                 shop.admin.put(
                         "/api/allocations/" + allocation + "/leftover",
-                        "{\"to\":\"RELEASE\",\"releaseId\":\"%s\"}".formatted(release));
-        assertThat(chosen.expect(200).text("/leftover/releaseId")).isEqualTo(release.toString());
-        merchant.change(release, items(10, red)).assertProblem(409, "EVENT_IS_HEIR");
+                        "{\"to\":\"RELEASE\",\"targetReleaseId\":\"%s\"}".formatted(release));
+        assertThat(chosen.expect(200).text("/leftover/targetReleaseId")).isEqualTo(release.toString());
+        merchant.change(release, items(10, red)).assertProblem(409, "SALE_IS_TARGET_RELEASE");
         merchant.warehouse.passesOn(10, 20);
 
         merchant.command(allocation, "close").expect(200);
@@ -250,7 +250,7 @@ class OfferIT {
                 .untilAsserted(() ->
                         assertThat(each(merchant.view(release), "quantity"))
                                 .containsExactly("10", "20"));
-        assertThat(merchant.warehouse.transferOf(allocation)).isEqualTo(itemOf(release, white));
+        assertThat(merchant.warehouse.targetReleaseOf(allocation)).isEqualTo(itemOf(release, white));
     }
 
     private static SalePlanJson offerOf(ProductId... wines) {

@@ -76,8 +76,8 @@ final class Warehouse implements AutoCloseable {
         unitsOfTarget = inAll;
     }
 
-    SaleId transferOf(SaleId event) {
-        return heard(ReturnAllotment.class, event).findAny().orElseThrow().heir();
+    SaleId targetReleaseOf(SaleId event) {
+        return heard(ReturnAllotment.class, event).findAny().orElseThrow().targetReleaseId();
     }
 
     /// Stops answering.
@@ -134,7 +134,7 @@ final class Warehouse implements AutoCloseable {
                                     it.commandId(),
                                     it.saleId(),
                                     rest,
-                                    it.heir() == null ? null : unitsOfTarget));
+                                    it.targetReleaseId() == null ? null : unitsOfTarget));
             default -> {}
         }
     }

@@ -190,7 +190,7 @@ final class SaleStock {
         var open = allotments.open(command.saleId());
         var reply = allotments.close(command);
         endEarmark(command.saleId());
-        var targetRelease = command.heir();
+        var targetRelease = command.targetReleaseId();
         if (open != null) {
             passOn(open.units().productId(), open.rest(), targetRelease);
         }

@@ -127,8 +127,8 @@ public class StockCommandHandler {
                 case ReduceAllotment reduce -> sales.add(reduce.saleId());
                 case ReturnAllotment giveBack -> {
                     sales.add(giveBack.saleId());
-                    if (giveBack.heir() != null) {
-                        sales.add(giveBack.heir());
+                    if (giveBack.targetReleaseId() != null) {
+                        sales.add(giveBack.targetReleaseId());
                     }
                 }
                 case ExtendHold extend -> {

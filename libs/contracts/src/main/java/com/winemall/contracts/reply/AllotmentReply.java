@@ -70,11 +70,11 @@ public sealed interface AllotmentReply extends OrderReply {
 
     /// The units that the sale did not sell are back in stock.
     ///
-    /// @param unitsOfHeir the target release's new total, counted as in `StockAllotted`, if the
+    /// @param targetReleaseUnits the target release's new total, counted as in `StockAllotted`, if the
     ///   command named one
     @WireName("AllotmentReturned")
     record AllotmentReturned(
-            CommandId commandId, SaleId saleId, int quantity, @Nullable Integer unitsOfHeir)
+            CommandId commandId, SaleId saleId, int quantity, @Nullable Integer targetReleaseUnits)
             implements AllotmentReply {
 
         public AllotmentReturned(CommandId commandId, SaleId saleId, int quantity) {

@@ -101,7 +101,7 @@ record JdbcSaleRecordRepository(
     @Override
     public boolean isTargetRelease() {
         return isTrue(
-                "select exists (select from sale where transfer_to = :id and status <> 'CLOSED')");
+                "select exists (select from sale where target_release_item_id = :id and status <> 'CLOSED')");
     }
 
     @Override

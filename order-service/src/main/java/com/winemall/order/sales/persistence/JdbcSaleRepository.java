@@ -112,8 +112,8 @@ class JdbcSaleRepository implements SaleRepository {
                             column("status", "text", Sale::status),
                             column("opens_at", "timestamptz", Sale::opensAt),
                             column("leftover", "text", it -> it.leftover().to()),
-                            column("transfer_offer", "uuid", it -> it.leftover().releaseId()),
-                            column("transfer_to", "uuid", it -> it.leftover().itemId()),
+                            column("target_release_id", "uuid", it -> it.leftover().targetReleaseId()),
+                            column("target_release_item_id", "uuid", it -> it.leftover().itemId()),
                             column("requests", "integer", Sale::requests),
                             column("grows_to", "integer", Sale::growsTo),
                             column("unit_ml", "integer", Sale::unitMl),
@@ -407,12 +407,12 @@ class JdbcSaleRepository implements SaleRepository {
     }
 
     private static Leftover leftover(ResultSet row) throws SQLException {
-        var targetRelease = row.getObject("transfer_to", UUID.class);
+        var targetRelease = row.getObject("target_release_item_id", UUID.class);
         return new Leftover(
                 Leftover.Destination.valueOf(row.getString("leftover")),
                 targetRelease == null
                         ? null
-                        : new SaleId(row.getObject("transfer_offer", UUID.class)),
+                        : new SaleId(row.getObject("target_release_id", UUID.class)),
                 targetRelease == null ? null : new SaleId(targetRelease));
     }
 

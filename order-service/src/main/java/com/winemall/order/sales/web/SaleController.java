@@ -266,7 +266,7 @@ class SaleController {
                     first wine by default. `items` replaces all wines, which can be added, removed
                     or reordered until one of them has its stock allotted. A wine that is to receive
                     an allocation's leftovers cannot be removed or moved to first place
-                    (`EVENT_IS_HEIR`). An allocation's list must be empty before another wine
+                    (`SALE_IS_TARGET_RELEASE`). An allocation's list must be empty before another wine
                     becomes the first. If the update is rejected for one wine, none changes, with
                     one exception: when several open wines request more units, successful increases
                     are kept despite `NOT_ENOUGH_STOCK`.
@@ -280,7 +280,7 @@ class SaleController {
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
         "404 EVENT_NOT_FOUND",
-        "409 EVENT_IS_HEIR",
+        "409 SALE_IS_TARGET_RELEASE",
         "409 NOT_ENOUGH_STOCK",
         "409 OVER_ALLOCATED",
         "409 TERMS_PROMISED",
@@ -362,7 +362,7 @@ class SaleController {
 
                     - `EVENT_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an
                       allocation order.
-                    - `EVENT_IS_HEIR`: the sale is the target of an allocation's `leftover`.
+                    - `SALE_IS_TARGET_RELEASE`: the sale is the target of an allocation's `leftover`.
                     - `EVENT_STILL_OPEN`: applies from when the sale's units are allotted (at the
                       earliest 5 s before its start) until shortly after it closes.
                     """)
@@ -371,7 +371,7 @@ class SaleController {
         "403 CONFLICT_OF_INTEREST",
         "404 EVENT_NOT_FOUND",
         "409 EVENT_HAS_CUSTOMERS",
-        "409 EVENT_IS_HEIR",
+        "409 SALE_IS_TARGET_RELEASE",
         "409 EVENT_STILL_OPEN"
     })
     @DeleteMapping("/{id}")

@@ -86,9 +86,9 @@ public class SaleFinder {
     /// @param path the leftover's field path in the request body
     /// @return the leftover with the item of the release that sells this wine
     public Leftover requireValid(Leftover leftover, SalePlan plan, String path) {
-        var targetRelease = leftover.releaseId();
+        var targetRelease = leftover.targetReleaseId();
         if ((leftover.to() == Leftover.Destination.RELEASE) != (targetRelease != null)) {
-            throw ProblemException.invalid(path + "releaseId", "is for RELEASE, which requires it");
+            throw ProblemException.invalid(path + "targetReleaseId", "is for RELEASE, which requires it");
         }
         if (targetRelease == null) {
             return leftover;
@@ -99,7 +99,7 @@ public class SaleFinder {
                 .map(it -> new Leftover(leftover.to(), targetRelease, it.id()))
                 .orElseThrow(() ->
                         ProblemException.invalid(
-                                path + "releaseId",
+                                path + "targetReleaseId",
                                 "must be a release of the same wine that has not ended"));
     }
 }

@@ -22,9 +22,9 @@ public interface SaleProblem {
             new Problem("EVENT_HAS_CUSTOMERS", 409, "Customers have taken part in the event");
     Problem EVENT_STILL_OPEN =
             new Problem("EVENT_STILL_OPEN", 409, "The event may be admitting customers");
-    Problem EVENT_IS_HEIR =
+    Problem SALE_IS_TARGET_RELEASE =
             new Problem(
-                    "EVENT_IS_HEIR",
+                    "SALE_IS_TARGET_RELEASE",
                     409,
                     "The event is set to receive an allocation's unsold units");
     Problem SOLD_OUT = new Problem("SOLD_OUT", 409, "The event is sold out");

@@ -155,7 +155,7 @@ public class SaleViewAssembler {
                             SaleProblem.EVENT_STILL_OPEN, "Close it, and try again in a moment");
             case SaleRefusal.IsTargetRelease _ ->
                     new ProblemException(
-                            SaleProblem.EVENT_IS_HEIR,
+                            SaleProblem.SALE_IS_TARGET_RELEASE,
                             "Choose another leftover for the allocation first");
             case SaleRefusal.NotOpen(var startsAt) ->
                     new ProblemException(

@@ -342,7 +342,7 @@ class AllocationRulesTest {
         assertThat(stored.notices)
                 .hasExactlyElementsOfTypes(AllocationOffered.class, AllocationWithdrawn.class);
         assertThat(stored.shares).isEmpty();
-        assertThat(stored.last(ReturnAllotment.class).heir()).isNull();
+        assertThat(stored.last(ReturnAllotment.class).targetReleaseId()).isNull();
     }
 
     @Test
@@ -363,8 +363,8 @@ class AllocationRulesTest {
 
         stored.transferTarget = SaleStatus.OPEN;
 
-        assertThat(stored.whenDue().last(ReturnAllotment.class).heir())
-                .isEqualTo(FOR_A_RELEASE.releaseId());
+        assertThat(stored.whenDue().last(ReturnAllotment.class).targetReleaseId())
+                .isEqualTo(FOR_A_RELEASE.targetReleaseId());
     }
 
     @Test
