@@ -83,8 +83,8 @@ channels:
     summary: "Places on the waitlists of sales, and on the lists of allocations."
     description: "Key: customerId. From order-service to notification-service."
     messages:
-      SaleCalledOff:
-        $ref: "#/components/messages/SaleCalledOff"
+      SaleCancelled:
+        $ref: "#/components/messages/SaleCancelled"
       QueueJoined:
         $ref: "#/components/messages/QueueJoined"
       QueueClosed:
@@ -2853,18 +2853,18 @@ components:
             amount: 939000
             inFull: true
             chargedBackAt: "2026-01-02T03:04:05.006007Z"
-    SaleCalledOff:
-      name: SaleCalledOff
+    SaleCancelled:
+      name: SaleCancelled
       description: The merchant cancelled a sale in which the customer took part or waited.
       headers:
         type: object
         properties:
           ce_type:
-            const: SaleCalledOff
+            const: SaleCancelled
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: SaleCalledOff
+        title: SaleCancelled
         type: object
         required:
           - saleId

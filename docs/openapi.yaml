@@ -3960,7 +3960,7 @@ paths:
       description: |-
         `price` is null until it is known. A `SCHEDULED` sale with the `reason` `NOT_ENOUGH_STOCK` has only `available` units, and does not open until the `missing` units arrive. A `PAUSED` sale's `reason` is `OPERATOR` or `DRIFT`.
 
-        `items` lists each wine. The matching top-level fields describe the first wine, with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`, `SCHEDULED` and `CLOSED` that any item has, and `calledOff` is present only if all wines were cancelled.
+        `items` lists each wine. The matching top-level fields describe the first wine, with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`, `SCHEDULED` and `CLOSED` that any item has, and `cancellationMessage` is present only if all wines were cancelled.
 
         Ballots include `ballot`, in which large counts can be 5 s stale. A ballot is `OPEN` from `startsAt` to `endsAt`, and until then released bottles go to the next entries in the draw. `endsAt` is extended if the draw has not happened by then, and by any shop closure after the draw.
 
@@ -4590,7 +4590,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
-      operationId: callOffProgress
+      operationId: saleCancellationProgress
       parameters:
       - description: The sale ID.
         in: path
@@ -4613,27 +4613,27 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/CallOffView"
+                $ref: "#/components/schemas/SaleCancellationView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Retrieve a sale cancellation
       tags:
-      - CallOff
+      - SaleCancellation
       x-problem-codes:
       - 404 EVENT_NOT_FOUND
       x-roles:
       - ADMIN
     post:
       description: |-
-        Closes the sale, then cancels and refunds its orders asynchronously. The request is idempotent and allowed in any status. Shipped and collected orders are not cancelled, and are listed in `sent`. Each customer with an admission, waitlist place, draw entry or offer gets one email with `message`, which the sale exposes as `calledOff`. A cancelled allocation grants no requests, and all its units go on general sale regardless of `leftover`.
+        Closes the sale, then cancels and refunds its orders asynchronously. The request is idempotent and allowed in any status. Shipped and collected orders are not cancelled, and are listed in `sent`. Each customer with an admission, waitlist place, draw entry or offer gets one email with `message`, which the sale exposes as `cancellationMessage`. A cancelled allocation grants no requests, and all its units go on general sale regardless of `leftover`.
 
         With `productId`, only that wine is cancelled: its lines are removed and refunded, and its customers are emailed. Other lines remain, unless an unpaid order's total would be too small to charge. `cancelled` then counts the orders that lost the wine. A release ends when its last open wine is cancelled.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: callOffCallOff
+      operationId: saleCancellationCreate
       parameters:
       - description: The sale ID.
         in: path
@@ -4655,20 +4655,20 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/NewCallOff"
+              $ref: "#/components/schemas/NewSaleCancellation"
         required: true
       responses:
         "200":
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/CallOffView"
+                $ref: "#/components/schemas/SaleCancellationView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Cancel a sale
       tags:
-      - CallOff
+      - SaleCancellation
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
       - 404 EVENT_NOT_FOUND
@@ -16943,7 +16943,7 @@ components:
           type: integer
           format: int32
           description: The units in stock for the sale; present only if stock is insufficient.
-        calledOff:
+        cancellationMessage:
           type: string
           description: The merchant's cancellation message; present only after cancellation.
         leftover:
@@ -17860,7 +17860,7 @@ components:
           description: The paid order's ID.
       required:
       - orderId
-    CallOffView:
+    SaleCancellationView:
       type: object
       description: The progress of a sale cancellation.
       properties:
@@ -20542,7 +20542,7 @@ components:
       type: object
       description: One wine in a sale.
       properties:
-        calledOff:
+        cancellationMessage:
           type: string
           description: The merchant's cancellation message; present only after cancellation.
         missing:
@@ -20628,7 +20628,7 @@ components:
         ballot:
           $ref: "#/components/schemas/BallotView"
           description: The rules and progress; ballots only.
-        calledOff:
+        cancellationMessage:
           type: string
           description: The merchant's cancellation message; present only after cancellation.
         endsAt:
@@ -23553,7 +23553,7 @@ components:
       required:
       - name
       - roles
-    NewCallOff:
+    NewSaleCancellation:
       type: object
       description: A request to cancel a sale.
       properties:
@@ -25095,7 +25095,7 @@ components:
       description: An allocation offered to the current customer. Top-level wine fields
         describe the first item.
       properties:
-        calledOff:
+        cancellationMessage:
           type: string
           description: The merchant's cancellation message; present only after cancellation.
         declined:
@@ -25227,7 +25227,7 @@ components:
       type: object
       description: The customer's share of one wine.
       properties:
-        calledOff:
+        cancellationMessage:
           type: string
           description: The merchant's cancellation message; present only after cancellation.
         declined:
@@ -25965,7 +25965,7 @@ components:
             \ first."
           items:
             $ref: "#/components/schemas/Attempt"
-        calledOff:
+        cancellationMessage:
           type: string
           description: The merchant's cancellation message; present only after cancellation.
         endsAt:
@@ -32268,7 +32268,7 @@ x-tagGroups:
   - Event
   - Story
   - EventReport
-  - CallOff
+  - SaleCancellation
   - Review
   - RelatedEntry
 - name: Allocations

@@ -14,7 +14,7 @@
 - name: Flash sale entries
   tags: [Entry, Wish, ReleaseReminder]
 - name: Flash sale management
-  tags: [Event, Story, EventReport, CallOff, Review, RelatedEntry]
+  tags: [Event, Story, EventReport, SaleCancellation, Review, RelatedEntry]
 - name: Allocations
   tags: [Allocation, List]
 - name: Coupons

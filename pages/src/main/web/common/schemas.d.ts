@@ -294,8 +294,8 @@ export interface paths {
         get: operations["eventReportAudit"];
     };
     "/api/events/{id}/cancellation": {
-        get: operations["callOffProgress"];
-        post: operations["callOffCallOff"];
+        get: operations["saleCancellationProgress"];
+        post: operations["saleCancellationCreate"];
     };
     "/api/events/{id}/close": {
         post: operations["eventClose"];
@@ -1169,7 +1169,7 @@ export interface components {
         };
         AllocationItem: {
             available?: number;
-            calledOff?: string;
+            cancellationMessage?: string;
             leftover: components["schemas"]["Leftover"];
             price?: number;
             productId: string;
@@ -1365,7 +1365,7 @@ export interface components {
         BoxChoice: {
             orderId: string;
         };
-        CallOffView: {
+        SaleCancellationView: {
             cancelled: number;
             finished: boolean;
             message: string;
@@ -1977,7 +1977,7 @@ export interface components {
             waysToPay?: components["schemas"]["WayForm"][] | null;
         };
         EventItem: {
-            calledOff?: string;
+            cancellationMessage?: string;
             missing?: number;
             perCustomer: number;
             price?: number;
@@ -1997,7 +1997,7 @@ export interface components {
             arrivalsPerSecond?: number;
             available?: number;
             ballot?: components["schemas"]["BallotView"];
-            calledOff?: string;
+            cancellationMessage?: string;
             endsAt: string;
             id: string;
             items?: components["schemas"]["EventItem"][];
@@ -2651,7 +2651,7 @@ export interface components {
             name: string;
             roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN")[];
         };
-        NewCallOff: {
+        NewSaleCancellation: {
             message: string;
         };
         NewClosure: {
@@ -2966,7 +2966,7 @@ export interface components {
             type: "order.waiting" | "order.payment_requested" | "order.updated" | "order.ready" | "order.collected" | "order.shipped" | "order.delivered" | "order.canceled";
         };
         OwnAllocation: {
-            calledOff?: string;
+            cancellationMessage?: string;
             declined: boolean;
             endsAt: string;
             eventId: string;
@@ -2996,7 +2996,7 @@ export interface components {
             validUntil: string;
         };
         OwnItem: {
-            calledOff?: string;
+            cancellationMessage?: string;
             declined: boolean;
             given: number;
             granted: number;
@@ -3186,7 +3186,7 @@ export interface components {
         };
         Participation: {
             attempts: components["schemas"]["Attempt"][];
-            calledOff?: string;
+            cancellationMessage?: string;
             endsAt: string;
             eventId: string;
             granted: number;
@@ -6339,7 +6339,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    callOffProgress: {
+    saleCancellationProgress: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6351,13 +6351,13 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["CallOffView"];
+                    "application/json": components["schemas"]["SaleCancellationView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    callOffCallOff: {
+    saleCancellationCreate: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6368,13 +6368,13 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewCallOff"];
+                "application/json": components["schemas"]["NewSaleCancellation"];
             };
         };
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["CallOffView"];
+                    "application/json": components["schemas"]["SaleCancellationView"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -51,8 +51,8 @@ export function AllocationPage({ id }: { id: string }) {
     status === "ALLOTTING" ? 500 : 5_000,
   );
   // Only the sale event says whether the allocation was cancelled.
-  const event = useLoaded(apiPath("/api/events/{id}", { id }), ({ calledOff }) =>
-    calledOff ? undefined : 5_000,
+  const event = useLoaded(apiPath("/api/events/{id}", { id }), ({ cancellationMessage }) =>
+    cancellationMessage ? undefined : 5_000,
   );
   const shares = useLoaded(path, () => 15_000);
   const [isEditing, setEditing] = useState(false);
@@ -75,18 +75,18 @@ export function AllocationPage({ id }: { id: string }) {
       action={
         <Actions
           allocation={it}
-          canCancel={!!event.data && !event.data.calledOff}
+          canCancel={!!event.data && !event.data.cancellationMessage}
           reload={reload}
         />
       }
     >
-      {event.data?.calledOff && <CancellationProgress of={id} />}
+      {event.data?.cancellationMessage && <CancellationProgress of={id} />}
       <ItemTable
         items={itemsOf(it)}
         chosen={item}
         choose={choose}
         stateOf={(of) =>
-          of.calledOff ? (
+          of.cancellationMessage ? (
             <span class="badge ended">{text.offer.saleCancelled}</span>
           ) : (
             <AllocationState of={of} />
@@ -105,7 +105,7 @@ export function AllocationPage({ id }: { id: string }) {
       />
       {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
       <Fragment key={productId}>
-        {item.calledOff && itemsOf(it).some((other) => !other.calledOff) && (
+        {item.cancellationMessage && itemsOf(it).some((other) => !other.cancellationMessage) && (
           <CancellationProgress of={id} productId={productId} />
         )}
         <Summary allocation={it} item={item} reload={reload} />
@@ -195,7 +195,7 @@ function Summary({ allocation, item, reload }: ItemProps) {
       aside={
         <MoreActions label={text.actionsForWine}>
           {!isOver && <Changes allocation={allocation} item={item} reload={reload} />}
-          {items.length > 1 && !item.calledOff && (
+          {items.length > 1 && !item.cancellationMessage && (
             <CancelWine of={id} productId={productId} reload={reload} />
           )}
         </MoreActions>

@@ -138,7 +138,7 @@ function Events({ of }: { of: string }) {
 }
 
 function Event({ event }: { event: Participation }) {
-  const { eventId, name, opensAt, endsAt, share, wished, calledOff, isOver } = event;
+  const { eventId, name, opensAt, endsAt, share, wished, cancellationMessage, isOver } = event;
   const steps = stepsOf(event);
   const area = share ? "allocations" : "events";
   const [verdict, look] = verdictOf(event);
@@ -166,7 +166,7 @@ function Event({ event }: { event: Participation }) {
         </p>
       ))}
       {wished > 0 && <p>{words.request({ wished, granted: event.granted, isOver })}</p>}
-      {calledOff && <p>{words.saleCancelled({ message: calledOff })}</p>}
+      {cancellationMessage && <p>{words.saleCancelled({ message: cancellationMessage })}</p>}
     </li>
   );
 }

@@ -36,7 +36,7 @@ export function AllocationRequests({ of, item }: { of: string; item: EventItem }
               <OrderLink id={orderId} />
             ) : (
               item.status === "CLOSED" &&
-              !item.calledOff && (
+              !item.cancellationMessage && (
                 <ConfirmButton
                   label={text.grant}
                   title={text.grantTitle}

@@ -49,7 +49,7 @@ export function EventItems({ event, reload }: Props) {
       />
       {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
       <Fragment key={productId}>
-        {item.calledOff && !event.calledOff && (
+        {item.cancellationMessage && !event.cancellationMessage && (
           <CancellationProgress of={id} productId={productId} />
         )}
         <Bottles event={event} item={item} reload={reload} />
@@ -80,7 +80,7 @@ function Bottles({ event, item, reload }: ItemProps) {
       aside={
         <MoreActions label={text.actionsForWine}>
           {item.status !== "CLOSED" && <Changes event={event} item={item} reload={reload} />}
-          {itemsOf(event).length > 1 && !item.calledOff && (
+          {itemsOf(event).length > 1 && !item.cancellationMessage && (
             <CancelWine of={id} productId={productId} reload={reload} />
           )}
         </MoreActions>

@@ -52,7 +52,7 @@ export function EventPage({ id }: { id: string }) {
       aside={<EventState of={it} />}
       action={<Actions event={it} reload={event.reload} />}
     >
-      {it.calledOff && <CancellationProgress of={id} />}
+      {it.cancellationMessage && <CancellationProgress of={id} />}
       {it.ballot && <Ballot event={it} ballot={it.ballot} />}
       <EventItems event={it} reload={event.reload} />
       {it.ballot?.stage === "DRAWN" && <Winners of={id} />}
@@ -156,7 +156,7 @@ function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
             <p>{event.ballot ? text.ballot.closeDetail : text.closeDetail({ waiting })}</p>
           </ConfirmButton>
         )}
-        {!event.calledOff && (
+        {!event.cancellationMessage && (
           <CancelSaleButton
             of={event.id}
             title={words.cancelSaleTitle}

@@ -2,7 +2,7 @@ import type { SaleEvent } from "../../common/api";
 import { sumOf } from "./sumOf";
 import { text } from "../text";
 
-type State = Pick<SaleEvent, "status" | "calledOff" | "missing" | "ballot"> &
+type State = Pick<SaleEvent, "status" | "cancellationMessage" | "missing" | "ballot"> &
   Partial<Pick<SaleEvent, "items">>;
 
 const eventLook = ({ status }: State) =>
@@ -19,7 +19,7 @@ export function EventState({ of: it }: { of: State }) {
   return (
     <>
       <span class={`badge ${isWaiting ? "warning" : eventLook(it)}`}>
-        {it.calledOff ? text.offer.saleCancelled : state}
+        {it.cancellationMessage ? text.offer.saleCancelled : state}
       </span>{" "}
       {missing > 0 && <span class="badge danger">{text.missingShort({ units: missing })}</span>}
     </>

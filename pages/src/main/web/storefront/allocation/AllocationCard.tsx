@@ -52,8 +52,8 @@ function OneShare({ allocation, reload, isBrief }: Props & { isBrief?: boolean }
           <p style={{ whiteSpace: "pre-line" }}>{allocation.message}</p>
         )}
         {isOpen && !isBrief && <Story of={allocation.story} />}
-        {allocation.calledOff ? (
-          <Cancelled words={allocation.calledOff} />
+        {allocation.cancellationMessage ? (
+          <Cancelled words={allocation.cancellationMessage} />
         ) : (
           orders.map((order) => (
             <p key={order.orderId}>
@@ -90,10 +90,10 @@ const Cancelled = ({ words }: { words: string }) => (
   </>
 );
 
-function headline({ calledOff, status, quantity, taken, endsAt }: OwnAllocation, pack: number) {
+function headline({ cancellationMessage, status, quantity, taken, endsAt }: OwnAllocation, pack: number) {
   const text = releaseTexts.allocation;
   const until = dayAndTime(endsAt);
-  if (calledOff) return text.cancelled;
+  if (cancellationMessage) return text.cancelled;
   if (status !== "OPEN") return text.ended({ at: until });
   if (quantity === 0) return text.canRequest({ until });
   return taken < quantity

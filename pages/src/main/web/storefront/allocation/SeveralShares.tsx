@@ -61,7 +61,7 @@ const takenOf = (allocation: OwnAllocation) =>
 function headline(allocation: OwnAllocation) {
   const until = dayAndTime(allocation.endsAt);
   const count = sharesOf(allocation).filter((it) => unitsLeft(it) > 0).length;
-  if (allocation.calledOff) return text.cancelled;
+  if (allocation.cancellationMessage) return text.cancelled;
   if (allocation.status !== "OPEN") return text.ended({ at: until });
   if (count > 0) return offerTexts.yours({ count, until });
   return takenOf(allocation) > 0 ? offerTexts.taken : text.canRequest({ until });

@@ -18,7 +18,7 @@ export function AllocationRequests({ items, ...request }: Props) {
       {isOpen && (
         <ul class="lines">
           {items
-            .filter((it) => !it.calledOff)
+            .filter((it) => !it.cancellationMessage)
             .map(({ wine }) => (
               <li key={wine.id}>
                 <p class="name">{titleOf(wine)}</p>

@@ -26,7 +26,7 @@ export function BallotStatus({ event, ballot, entry, RemindMe, children }: Props
   const stage = ballot.stage === "ENTERING" && !hasTime ? "REVIEW" : ballot.stage;
   const isIn = !!entry && !entry.excluded;
   const until = dayAndTime(ballot.entriesUntil);
-  if (event.calledOff) return <Cancelled words={event.calledOff} />;
+  if (event.cancellationMessage) return <Cancelled words={event.cancellationMessage} />;
   if (entry?.outcome === "ADMITTED") return <Won key={entry.orderId} orderId={entry.orderId} />;
   if (event.status === "CLOSED" && stage !== "DRAWN")
     return <StatusPanel title={text.undrawn} settled />;

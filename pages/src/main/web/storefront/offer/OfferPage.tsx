@@ -19,7 +19,7 @@ export function OfferPage(props: Omit<OfferProps, "items">) {
   const items = loaded.data.map((item) => ({
     ...item,
     price: item.price ?? item.wine.price,
-    limit: item.calledOff || item.status === "CLOSED" ? 0 : limitOf(itemOf(event, item)),
+    limit: item.cancellationMessage || item.status === "CLOSED" ? 0 : limitOf(itemOf(event, item)),
   }));
   return (
     <Page title={messages.release.title({ wine: event.name })} class="offer">

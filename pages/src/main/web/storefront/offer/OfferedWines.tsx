@@ -25,7 +25,7 @@ export function OfferedWines<Item extends Offered>({ items, choice, children }: 
   return (
     <ul class="lines offered">
       {items.map((item) => {
-        const { wine, price, limit, calledOff } = item;
+        const { wine, price, limit, cancellationMessage } = item;
         return (
           <li key={wine.id}>
             <Label of={wine} />
@@ -38,9 +38,9 @@ export function OfferedWines<Item extends Offered>({ items, choice, children }: 
                 {sizeOf(wine)}
                 <PerLitre price={price} of={wine} />
               </p>
-              {calledOff ? (
+              {cancellationMessage ? (
                 <p class="notice">
-                  {text.cancelled} {calledOff}
+                  {text.cancelled} {cancellationMessage}
                 </p>
               ) : (
                 children(item)

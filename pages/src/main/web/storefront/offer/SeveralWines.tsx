@@ -62,11 +62,11 @@ export function SeveralWines(props: OfferProps) {
   const outcome = { event, items, asked, reload, chooseAgain };
   const all = { ...props, items, opening, choice, own: { ...own, enter } };
   const sent = quantitiesOf(entry && (entry.items ?? choice.items));
-  const isOver = event.status === "CLOSED" || !!event.calledOff;
+  const isOver = event.status === "CLOSED" || !!event.cancellationMessage;
   const mayHaveLot = isDrawn(event) && isLoggedIn() && mayHavePlace(event.id);
   return (
     <>
-      {entry?.outcome === "ADMITTED" && !event.calledOff ? (
+      {entry?.outcome === "ADMITTED" && !event.cancellationMessage ? (
         <Admitted key={entry.orderId} {...outcome} entry={entry} />
       ) : entry?.outcome === "WAITING" && !isOver ? (
         <OnWaitlists {...outcome} entry={entry} />
@@ -109,7 +109,7 @@ type Props = OfferProps & {
 function Status({ event, opening, own: { entry, reload }, RemindMe }: Props) {
   const words = messages.release;
   const at = time(opening.at);
-  if (event.calledOff) return <Cancelled words={event.calledOff} />;
+  if (event.cancellationMessage) return <Cancelled words={event.cancellationMessage} />;
   if (event.status === "CLOSED") return <StatusPanel title={words.closed} settled />;
   if (entry?.outcome === "QUEUED")
     return <WaitingRoom event={event} entry={entry} reload={reload} />;

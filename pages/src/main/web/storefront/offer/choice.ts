@@ -16,7 +16,7 @@ export type Offered = {
   unpaid?: number;
   /** The units in the customer's earlier orders. */
   taken?: number;
-  calledOff?: string;
+  cancellationMessage?: string;
 };
 
 /** Units by product id. */

@@ -76,8 +76,8 @@ function Status({
       ? { ...own.problem, code: "TOO_FEW" }
       : own.problem;
   const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === event;
-  if (event.calledOff) {
-    return <Cancelled words={event.calledOff} />;
+  if (event.cancellationMessage) {
+    return <Cancelled words={event.cancellationMessage} />;
   }
   if (entry?.outcome === "ADMITTED") {
     const startAgain = (bought: number) => {

@@ -228,7 +228,7 @@ class TellingCustomersIT {
         store(now.plus(Duration.ofMinutes(10)), "The ship is late.");
         timer.run();
 
-        assertThat(kindsTo(asked)).containsExactly("EVENT_CALLED_OFF");
+        assertThat(kindsTo(asked)).containsExactly("SALE_CANCELLED");
         assertThat(mail(asked, 1).text())
                 .contains("cancel the sale of Barolo", "The ship is late.");
         assertThat(kindsTo(subscribed)).isEmpty();

@@ -22,7 +22,7 @@ public final class OutdatedMails {
 
     /// The kinds that wait while a mail that they outdate is being sent, as an SQL list.
     public static final String WAITING_KINDS =
-            "'EVENT_CALLED_OFF', 'QUEUE_CLOSED', 'ORDER_COLLECTED', " + HOW_TO_PAY;
+            "'SALE_CANCELLED', 'QUEUE_CLOSED', 'ORDER_COLLECTED', " + HOW_TO_PAY;
 
     /// A request to pay is outdated by a newer one, and by the payment or the end of its order. The
     /// versions of two services need no comparison, because the saga reports only the first request
@@ -49,7 +49,7 @@ public final class OutdatedMails {
             """
             later.customer_id = earlier.customer_id
             and split_part(later.cause, '/', 1) = split_part(earlier.cause, '/', 1)
-            and case when later.kind = 'EVENT_CALLED_OFF'
+            and case when later.kind = 'SALE_CANCELLED'
                          then earlier.kind in ('QUEUE_JOINED', 'QUEUE_CLOSED', 'ALLOCATION_OFFERED',
                                                'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED',
                                                'BALLOT_LOST', 'BALLOT_ENTERED', 'BALLOT_LISTED')

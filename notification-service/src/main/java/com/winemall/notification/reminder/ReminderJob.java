@@ -124,7 +124,7 @@ public class ReminderJob {
                 clock.instant().isBefore(lastOpening)
                         ? new OfferMail.SaleCancelled(
                                 watched.name(),
-                                release.map(SaleLookup::calledOff).orElse(null),
+                                release.map(SaleLookup::cancellationMessage).orElse(null),
                                 watched.wines().size() > 1
                                         ? null
                                         : lookups.wine(watched.wines().getFirst())

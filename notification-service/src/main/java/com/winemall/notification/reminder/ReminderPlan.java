@@ -96,7 +96,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// is not told to customers who could already enter.
     boolean isCancelledFor(Interested customer) {
         var earliest = release.openingFor(customer.grade(), customer.groups(), Instant.MIN);
-        return release.calledOff() != null || now.isBefore(earliest.at());
+        return release.cancellationMessage() != null || now.isBefore(earliest.at());
     }
 
     Mail mail(MailId id, Wanted wanted, List<NoticeMail.ShownWine> wines) {

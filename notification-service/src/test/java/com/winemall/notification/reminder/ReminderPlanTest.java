@@ -163,7 +163,7 @@ class ReminderPlanTest {
     }
 
     @Test
-    void a_release_that_is_closed_after_its_first_tier_is_not_called_off_for_that_tier() {
+    void a_release_that_is_closed_after_its_first_tier_is_not_cancelled_for_that_tier() {
         var release = release(new Opening(Grade.VIP, null, NOON, false), forAll(minutes(60)));
 
         assertThat(at(-1, release).isCancelledFor(VIP)).isTrue();

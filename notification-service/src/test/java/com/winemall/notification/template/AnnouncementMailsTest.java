@@ -346,7 +346,7 @@ class AnnouncementMailsTest {
     }
 
     @Test
-    void a_wine_that_is_called_off_alone_does_not_end_the_order() {
+    void a_wine_that_is_cancelled_alone_does_not_end_the_order() {
         var email =
                 write(
                         new OfferMail.SaleCancelled("Spring", "Corked.", BAROLO.title(), true),

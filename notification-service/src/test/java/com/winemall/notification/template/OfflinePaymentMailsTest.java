@@ -170,7 +170,7 @@ class OfflinePaymentMailsTest {
     }
 
     @Test
-    void the_mail_about_a_wine_that_is_called_off_asks_to_pay_for_the_others() {
+    void the_mail_about_a_wine_that_is_cancelled_asks_to_pay_for_the_others() {
         assertThat(inEnglish(new OfferMail.SaleCancelled("Noon", null, null, true)))
                 .contains("pay for the remaining wines")
                 .doesNotContain("do not need to do anything");

@@ -412,8 +412,8 @@ class AllocationIT {
                 .containsExactlyInAnyOrder(kim.id(), lee.id());
         assertThat(take(lee, 2, "late").code()).isEqualTo("EVENT_CLOSED");
         assertThat(give(park, 1).code()).isEqualTo("WRONG_STATUS");
-        assertThat(merchant.view(id).text("calledOff")).isEqualTo("Corked.");
-        assertThat(own(lee).path("calledOff").asString()).isEqualTo("Corked.");
+        assertThat(merchant.view(id).text("cancellationMessage")).isEqualTo("Corked.");
+        assertThat(own(lee).path("cancellationMessage").asString()).isEqualTo("Corked.");
         assertThat(own(lee).path("status").asString()).isEqualTo("CLOSED");
         shop.saga.cancel(paid, CancelReason.OPERATOR);
         awaitStatus("CLOSED");

@@ -172,7 +172,7 @@ class ChangeReleaseIT {
                 .post("/api/events/" + event + "/cancellation", "{\"message\":\"Corked.\"}");
 
         var cancelledSale = service.get("/lookups/sales/" + event);
-        assertThat(cancelledSale.text("calledOff")).isEqualTo("Corked.");
+        assertThat(cancelledSale.text("cancellationMessage")).isEqualTo("Corked.");
         assertThat(cancelledSale.at("over").asBoolean()).isTrue();
         assertThat(stageOf(event.toString(), service)).isEqualTo("CANCELED");
         assertThat(service.get("/lookups/releases").content()).doesNotContain(event.toString());

@@ -87,7 +87,7 @@ class OfferIT {
             var rest = merchant.endAt(event, end).expect(200);
             assertThat(rest.time("endsAt")).isEqualTo(end);
             assertThat(rest.text("status")).isEqualTo("OPEN");
-            assertThat(rest.has("calledOff")).isFalse();
+            assertThat(rest.has("cancellationMessage")).isFalse();
             assertThat(each(rest, "status")).containsExactly("CLOSED", "OPEN", "OPEN");
             ordered(event, shop.newCustomer(), sweet);
 
@@ -95,7 +95,7 @@ class OfferIT {
 
             assertThat(all.number("cancelled")).isEqualTo(3);
             assertThat(all.number("told")).isEqualTo(2);
-            assertThat(merchant.view(event).text("calledOff")).isEqualTo("Flooded.");
+            assertThat(merchant.view(event).text("cancellationMessage")).isEqualTo("Flooded.");
             assertThat(
                             notices.await(
                                     4,

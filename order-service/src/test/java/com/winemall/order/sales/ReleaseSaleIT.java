@@ -883,7 +883,7 @@ class ReleaseSaleIT {
     // Cancelling.
 
     @Test
-    void calling_an_event_off_cancels_and_refunds_its_orders_and_tells_each_customer_once() {
+    void cancelling_a_sale_cancels_and_refunds_its_orders_and_tells_each_customer_once() {
         var queues = open(Topics.ORDER_QUEUES);
         var event = merchant.opened(plan().quantity(4).withWaitlist());
         var guests = Stream.generate(this::newGuest).limit(5).toList();
@@ -904,7 +904,7 @@ class ReleaseSaleIT {
         admin.post(path, "{\"message\":\"Corked.\"}").expect(200);
 
         assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_CLOSED");
-        assertThat(merchant.view(event).text("calledOff")).isEqualTo("Corked.");
+        assertThat(merchant.view(event).text("cancellationMessage")).isEqualTo("Corked.");
         saga.await(pending, OrderCancelRequested.class);
         saga.cancel(pending, CancelReason.OPERATOR);
         awaitAsTimePasses().until(() -> admin.get(path).number("open") == 1);

@@ -871,7 +871,7 @@ class ConsoleIT extends ConsoleTest {
         confirm();
 
         assertThat(page.getByText("1 order cancelled, 2 customers notified.")).isVisible();
-        assertThat(merchant.read(release.path()).get("calledOff").asString()).isEqualTo("Corked.");
+        assertThat(merchant.read(release.path()).get("cancellationMessage").asString()).isEqualTo("Corked.");
     }
 
     @Test

@@ -97,7 +97,7 @@ class ConsoleOffersIT extends ConsoleTest {
                         merchant.read(release.path())
                                 .get("items")
                                 .valueStream()
-                                .map(it -> it.has("calledOff")))
+                                .map(it -> it.has("cancellationMessage")))
                 .containsExactly(false, false, true);
     }
 

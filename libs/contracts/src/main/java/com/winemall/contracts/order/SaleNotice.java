@@ -38,7 +38,7 @@ public sealed interface SaleNotice extends Message {
     /// @param ticket the 1-based number of the cancelled wine, or 0 if the whole offer was
     ///   cancelled
     /// @param message the merchant's message
-    @WireName("SaleCalledOff")
+    @WireName("SaleCancelled")
     record SaleCancelled(
             SaleId saleId,
             CustomerId customerId,

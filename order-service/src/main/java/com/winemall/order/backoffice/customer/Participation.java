@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param opensAt when the sale opens
 /// @param endsAt when the sale ends
 /// @param isOver whether the sale has stopped selling and automatically granting units
-/// @param calledOff the merchant's cancellation message; present only after cancellation
+/// @param cancellationMessage the merchant's cancellation message; present only after cancellation
 /// @param attempts the entry attempts that did not result in an order, oldest first
 /// @param orders the customer's orders in the sale, oldest first
 /// @param share the customer's share; allocations only
@@ -27,7 +27,7 @@ record Participation(
         Instant opensAt,
         Instant endsAt,
         boolean isOver,
-        @Nullable String calledOff,
+        @Nullable String cancellationMessage,
         List<Attempt> attempts,
         List<OrderView> orders,
         @Nullable OfferedShare share,

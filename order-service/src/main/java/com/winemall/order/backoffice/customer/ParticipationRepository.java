@@ -86,7 +86,7 @@ class ParticipationRepository {
                                min(item.opens_at) as opens_at, max(item.ends_at) as ends_at,
                                bool_and(is_over) as is_over,
                                case when every(item.cancellation_message is not null)
-                                    then min(item.cancellation_message) end as called_off,
+                                    then min(item.cancellation_message) end as cancellation_message,
                                coalesce(sum(share) filter (where not removed), sum(share))::integer as share,
                                bool_or(declined) as declined, bool_and(removed) as removed,
                                coalesce(sum(wished), 0) as wished, coalesce(sum(granted), 0) as granted
@@ -124,7 +124,7 @@ class ParticipationRepository {
                 instant(row, "opens_at"),
                 instant(row, "ends_at"),
                 row.getBoolean("is_over"),
-                row.getString("called_off"),
+                row.getString("cancellation_message"),
                 attempts,
                 orders,
                 share == null

@@ -206,7 +206,7 @@ class AllocationController {
     ///   requests may still be granted
     /// @param message the merchant's offer message
     /// @param story the sale's promotional text and image
-    /// @param calledOff the merchant's cancellation message; present only after cancellation
+    /// @param cancellationMessage the merchant's cancellation message; present only after cancellation
     /// @param share the customer's share
     /// @param minimumBottles the minimum order size in bottles, if any
     /// @param items the wines offered to the customer
@@ -219,7 +219,7 @@ class AllocationController {
             Stage status,
             @Nullable String message,
             @Nullable SaleStory story,
-            @Nullable String calledOff,
+            @Nullable String cancellationMessage,
             @JsonUnwrapped ShareView share,
             @Nullable Integer minimumBottles,
             @Nullable List<OwnItem> items) {}
@@ -230,13 +230,13 @@ class AllocationController {
     /// @param price the unit price, in minor units of the shop's currency
     /// @param status the wine's status. `GRANTING` means that ordering has ended but allocation
     ///   requests may still be granted
-    /// @param calledOff the merchant's cancellation message; present only after cancellation
+    /// @param cancellationMessage the merchant's cancellation message; present only after cancellation
     /// @param share the customer's share
     record OwnItem(
             ProductId productId,
             long price,
             Stage status,
-            @Nullable String calledOff,
+            @Nullable String cancellationMessage,
             @JsonUnwrapped ShareView share) {}
 
     enum Stage {

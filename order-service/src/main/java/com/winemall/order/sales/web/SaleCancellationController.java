@@ -9,8 +9,6 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -28,7 +26,6 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "CallOff")
 @RestController
 @RequestMapping("/api/events/{id}/cancellation")
 class SaleCancellationController {
@@ -59,7 +56,7 @@ class SaleCancellationController {
                     is idempotent and allowed in any status. Shipped and collected orders are not
                     cancelled, and are listed in `sent`. Each customer with an admission, waitlist
                     place, draw entry or offer gets one email with `message`, which the sale exposes
-                    as `calledOff`. A cancelled allocation grants no requests, and all its units go
+                    as `cancellationMessage`. A cancelled allocation grants no requests, and all its units go
                     on general sale regardless of `leftover`.
 
                     With `productId`, only that wine is cancelled: its lines are removed and
@@ -70,7 +67,7 @@ class SaleCancellationController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping
-    SaleCancellationView callOff(
+    SaleCancellationView create(
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid @RequestBody NewSaleCancellation body) {
@@ -126,7 +123,6 @@ class SaleCancellationController {
     /// A request to cancel a sale.
     ///
     /// @param message the cancellation message sent to customers
-    @Schema(name = "NewCallOff")
     record NewSaleCancellation(
             @NotBlank
                     @Size(max = 500)
@@ -145,7 +141,6 @@ class SaleCancellationController {
     /// @param open the number of orders still to cancel
     /// @param cancelled the number of orders cancelled, or from which the wine was removed
     /// @param sent the IDs of orders that were already shipped or collected, and are not cancelled
-    @Schema(name = "CallOffView")
     record SaleCancellationView(
             String message,
             Instant requestedAt,

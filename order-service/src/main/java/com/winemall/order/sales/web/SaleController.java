@@ -225,7 +225,7 @@ class SaleController {
 
                     `items` lists each wine. The matching top-level fields describe the first wine,
                     with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`,
-                    `SCHEDULED` and `CLOSED` that any item has, and `calledOff` is present only if
+                    `SCHEDULED` and `CLOSED` that any item has, and `cancellationMessage` is present only if
                     all wines were cancelled.
 
                     Ballots include `ballot`, in which large counts can be 5 s stale. A ballot is

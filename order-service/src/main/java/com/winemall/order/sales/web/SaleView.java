@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 ///   `DRIFT`)
 /// @param available the units in stock for the sale; present only if stock is insufficient
 /// @param missing the additional units needed before the sale can open
-/// @param calledOff the merchant's cancellation message; present only after cancellation
+/// @param cancellationMessage the merchant's cancellation message; present only after cancellation
 /// @param remaining the units available to a new customer, excluding those reserved for later tiers
 /// @param waiting the number of customers on the waitlist
 /// @param unpaid the reserved units that are released unless paid for; present only while the sale
@@ -49,7 +49,7 @@ record SaleView(
         @Nullable String reason,
         @Nullable Integer available,
         @Nullable Integer missing,
-        @Nullable String calledOff,
+        @Nullable String cancellationMessage,
         long remaining,
         long waiting,
         @Nullable Long unpaid,
@@ -85,7 +85,7 @@ record SaleView(
     ///   sale is open
     /// @param status the sale status of this wine
     /// @param missing the additional units needed before the sale can open
-    /// @param calledOff the merchant's cancellation message; present only after cancellation
+    /// @param cancellationMessage the merchant's cancellation message; present only after cancellation
     @Schema(name = "EventItem")
     record Item(
             ProductId productId,
@@ -98,7 +98,7 @@ record SaleView(
             @Nullable Long unpaid,
             Status status,
             @Nullable Integer missing,
-            @Nullable String calledOff) {}
+            @Nullable String cancellationMessage) {}
 
     private Item asItem() {
         var tiers = plan.tiers().isEmpty() ? null : plan.tiers();
@@ -113,7 +113,7 @@ record SaleView(
                 unpaid,
                 status,
                 missing,
-                calledOff);
+                cancellationMessage);
     }
 
     /// Joins the views of the items. The offer has the status of the item that is most open.

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param over true if it has ended, was closed or was cancelled
 /// @param soldOut true if a release has no free unit, and keeps none for a later tier, or if a
 ///   ballot takes no more entries
-/// @param calledOff the merchant's message, if the sale was cancelled
+/// @param cancellationMessage the merchant's message, if the sale was cancelled
 /// @param story the sale's story; absent if the sale has none, and for an allocation, whose story
 ///   is only for the customers on its list
 public record SaleLookup(
@@ -39,7 +39,7 @@ public record SaleLookup(
         boolean boughtBefore,
         boolean over,
         boolean soldOut,
-        @Nullable String calledOff,
+        @Nullable String cancellationMessage,
         @Nullable SaleStory story) {
 
     public SaleLookup {

@@ -120,7 +120,7 @@ class SeveralSharesTest {
     }
 
     @Test
-    void the_minimum_yields_to_a_small_share_and_to_a_wine_that_was_called_off() {
+    void the_minimum_yields_to_a_small_share_and_to_a_wine_that_was_cancelled() {
         open();
         assertThat(take(KIM, Map.of(WHITE, 2)))
                 .isEqualTo(
@@ -181,7 +181,7 @@ class SeveralSharesTest {
     }
 
     @Test
-    void the_column_of_a_wine_that_was_called_off_is_ignored() {
+    void the_column_of_a_wine_that_was_cancelled_is_ignored() {
         open();
         change(offer -> offer.rules().cancel(RED, "Corked."));
 
