@@ -109,8 +109,8 @@ channels:
         $ref: "#/components/messages/BallotEntryExcluded"
       BallotEntryReadmitted:
         $ref: "#/components/messages/BallotEntryReadmitted"
-      WishNotGranted:
-        $ref: "#/components/messages/WishNotGranted"
+      AllocationRequestNotGranted:
+        $ref: "#/components/messages/AllocationRequestNotGranted"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -3753,18 +3753,18 @@ components:
             ticket: 1767323045006007
             eventName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
-    WishNotGranted:
-      name: WishNotGranted
+    AllocationRequestNotGranted:
+      name: AllocationRequestNotGranted
       description: An allocation has ended without a unit for the customer's request.
       headers:
         type: object
         properties:
           ce_type:
-            const: WishNotGranted
+            const: AllocationRequestNotGranted
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: WishNotGranted
+        title: AllocationRequestNotGranted
         type: object
         required:
           - saleId

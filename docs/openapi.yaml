@@ -5714,7 +5714,7 @@ paths:
       - 404 EVENT_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/wishes:
+  /api/events/{id}/allocation-requests:
     get:
       description: |-
         Returns the requests for one wine in a sale, starting with the oldest open request.
@@ -5722,7 +5722,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
-      operationId: wishAll
+      operationId: allocationRequestAll
       parameters:
       - description: The sale ID.
         in: path
@@ -5782,26 +5782,26 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageOfWish"
+                $ref: "#/components/schemas/PageOfAllocationRequestView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: List allocation requests
       tags:
-      - Wish
+      - AllocationRequest
       x-problem-codes:
       - 404 EVENT_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/wishes/me:
+  /api/events/{id}/allocation-requests/me:
     delete:
       description: |-
         A granted request cannot be withdrawn.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `WISH_GRANTED`, `WRONG_STATUS`.
-      operationId: wishWithdraw
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
+      operationId: allocationRequestWithdraw
       parameters:
       - description: The sale ID.
         in: path
@@ -5826,14 +5826,14 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Withdraw your allocation request
       tags:
-      - Wish
+      - AllocationRequest
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 403 INELIGIBLE
       - 404 EVENT_NOT_FOUND
       - 409 EVENT_CLOSED
       - 409 EVENT_NOT_OPEN
-      - 409 WISH_GRANTED
+      - 409 ALLOCATION_REQUEST_GRANTED
       - 409 WRONG_STATUS
       x-roles:
       - CUSTOMER
@@ -5844,7 +5844,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
-      operationId: wishMine
+      operationId: allocationRequestMine
       parameters:
       - description: The sale ID.
         in: path
@@ -5867,13 +5867,13 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/OwnWish"
+                $ref: "#/components/schemas/OwnAllocationRequest"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Retrieve your allocation request
       tags:
-      - Wish
+      - AllocationRequest
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 EVENT_NOT_FOUND
@@ -5887,8 +5887,8 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `WISH_GRANTED`, `WRONG_STATUS`.
-      operationId: wishWish
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
+      operationId: allocationRequestSave
       parameters:
       - description: The sale ID.
         in: path
@@ -5910,20 +5910,20 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/NewWish"
+              $ref: "#/components/schemas/NewAllocationRequest"
         required: true
       responses:
         "200":
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/OwnWish"
+                $ref: "#/components/schemas/OwnAllocationRequest"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Create or update your allocation request
       tags:
-      - Wish
+      - AllocationRequest
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 403 EMAIL_NOT_CONFIRMED
@@ -5934,19 +5934,19 @@ paths:
       - 409 EVENT_NOT_OPEN
       - 409 SHOP_CLOSED
       - 409 SHOP_NOT_OPEN
-      - 409 WISH_GRANTED
+      - 409 ALLOCATION_REQUEST_GRANTED
       - 409 WRONG_STATUS
       x-roles:
       - CUSTOMER
-  /api/events/{id}/wishes/{wishId}/grant:
+  /api/events/{id}/allocation-requests/{allocationRequestId}/grant:
     post:
       description: |-
-        Places an order at the sale price, payable within `paymentWindow`. `WISH_GRANTED` includes the existing `orderId`. Fails with `EVENT_NOT_CLOSED` until the sale has returned its units to stock.
+        Places an order at the sale price, payable within `paymentWindow`. `ALLOCATION_REQUEST_GRANTED` includes the existing `orderId`. Fails with `EVENT_NOT_CLOSED` until the sale has returned its units to stock.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`, `WISH_NOT_FOUND`; 409 `CUSTOMER_OWES_PAYMENTS`, `EVENT_NOT_CLOSED`, `NOT_ENOUGH_STOCK`, `SHOP_CLOSED`, `WISH_GRANTED`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
-      operationId: wishGrant
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`, `ALLOCATION_REQUEST_NOT_FOUND`; 409 `CUSTOMER_OWES_PAYMENTS`, `EVENT_NOT_CLOSED`, `NOT_ENOUGH_STOCK`, `SHOP_CLOSED`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
+      operationId: allocationRequestGrant
       parameters:
       - description: The sale ID.
         in: path
@@ -5966,7 +5966,7 @@ paths:
           format: uuid
       - description: The allocation request ID.
         in: path
-        name: wishId
+        name: allocationRequestId
         required: true
         schema:
           type: string
@@ -5975,29 +5975,29 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/NewWish"
+              $ref: "#/components/schemas/NewAllocationRequest"
         required: true
       responses:
         "200":
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Wish"
+                $ref: "#/components/schemas/AllocationRequestView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Grant an allocation request
       tags:
-      - Wish
+      - AllocationRequest
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
       - 404 EVENT_NOT_FOUND
-      - 404 WISH_NOT_FOUND
+      - 404 ALLOCATION_REQUEST_NOT_FOUND
       - 409 CUSTOMER_OWES_PAYMENTS
       - 409 EVENT_NOT_CLOSED
       - 409 NOT_ENOUGH_STOCK
       - 409 SHOP_CLOSED
-      - 409 WISH_GRANTED
+      - 409 ALLOCATION_REQUEST_GRANTED
       - 409 WRONG_STATUS
       - 503 SELLING_STOPPED
       x-roles:
@@ -17018,7 +17018,7 @@ components:
           type: integer
           format: int32
           description: The units ordered from shares.
-        wished:
+        requested:
           type: integer
           format: int32
           description: The additional units requested.
@@ -17030,7 +17030,7 @@ components:
       - listed
       - paid
       - taken
-      - wished
+      - requested
     AllocationView:
       type: object
       description: The staff view of an allocation. Top-level wine fields describe
@@ -22601,7 +22601,7 @@ components:
           type: integer
           format: int32
           description: The units ordered from the share.
-        wished:
+        requested:
           type: integer
           format: int32
           description: The additional units requested.
@@ -22613,7 +22613,7 @@ components:
       - orders
       - quantity
       - taken
-      - wished
+      - requested
     Localized:
       type: object
       description: "The translations of a product's country, region, grapes, food\
@@ -22748,7 +22748,7 @@ components:
           - OPENED
           - TAKEN
           - DECLINED
-          - WISHED
+          - REQUESTED
           - REMINDED
           - ENDED
           - GRANTED
@@ -24465,7 +24465,7 @@ components:
           minimum: 1
       required:
       - bottlesMax
-    NewWish:
+    NewAllocationRequest:
       type: object
       description: The quantity of an allocation request or grant.
       properties:
@@ -25164,7 +25164,7 @@ components:
           type: integer
           format: int32
           description: The units ordered from the share.
-        wished:
+        requested:
           type: integer
           format: int32
           description: The additional units requested.
@@ -25181,7 +25181,7 @@ components:
       - quantity
       - status
       - taken
-      - wished
+      - requested
     OwnCoupon:
       type: object
       description: A coupon owned by the current customer.
@@ -25270,7 +25270,7 @@ components:
           type: integer
           format: int32
           description: The units ordered from the share.
-        wished:
+        requested:
           type: integer
           format: int32
           description: The additional units requested.
@@ -25284,7 +25284,7 @@ components:
       - quantity
       - status
       - taken
-      - wished
+      - requested
     OwnTerm:
       type: object
       description: A custom vocabulary term. It overrides any built-in term with the
@@ -25327,7 +25327,7 @@ components:
       - kind
       - ko
       - others
-    OwnWish:
+    OwnAllocationRequest:
       type: object
       description: The current customer's allocation request.
       properties:
@@ -25884,7 +25884,7 @@ components:
       required:
       - content
       - page
-    PageOfWish:
+    PageOfAllocationRequestView:
       type: object
       description: One page of a paginated list.
       properties:
@@ -25892,7 +25892,7 @@ components:
           type: array
           description: The items on this page.
           items:
-            $ref: "#/components/schemas/Wish"
+            $ref: "#/components/schemas/AllocationRequestView"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.
@@ -26004,7 +26004,7 @@ components:
         share:
           $ref: "#/components/schemas/OfferedShare"
           description: The customer's share; allocations only.
-        wished:
+        requested:
           type: integer
           format: int32
           description: The units requested beyond the purchase limit or share.
@@ -26018,7 +26018,7 @@ components:
       - opensAt
       - orders
       - quantity
-      - wished
+      - requested
     Passkey:
       type: object
       description: A registered passkey.
@@ -29077,7 +29077,7 @@ components:
           type: integer
           format: int32
           description: The units ordered from the share.
-        wished:
+        requested:
           type: integer
           format: int32
           description: The additional units requested.
@@ -29088,7 +29088,7 @@ components:
       - orders
       - quantity
       - taken
-      - wished
+      - requested
     Shipment:
       type: object
       description: An order's shipment.
@@ -31546,7 +31546,7 @@ components:
       - place
       - productId
       - quantity
-    Wish:
+    AllocationRequestView:
       type: object
       description: "An allocation request: a customer's request for additional units."
       properties:
@@ -31574,7 +31574,7 @@ components:
           type: integer
           format: int32
           description: The number of units requested.
-        wishedAt:
+        requestedAt:
           type: string
           format: date-time
           description: When the request was made.
@@ -31583,7 +31583,7 @@ components:
       - eventId
       - id
       - quantity
-      - wishedAt
+      - requestedAt
     Withdrawal:
       type: object
       description: "A return. If only some units are received or refunded, they keep\
@@ -32261,7 +32261,7 @@ x-tagGroups:
 - name: Flash sale entries
   tags:
   - Entry
-  - Wish
+  - AllocationRequest
   - ReleaseReminder
 - name: Flash sale management
   tags:

@@ -12,7 +12,7 @@
 - name: Cancellations, returns and refunds
   tags: [Cancellation, Quote, Refund, Withdrawal, Replacement, OpenRefund, Dispute]
 - name: Flash sale entries
-  tags: [Entry, Wish, ReleaseReminder]
+  tags: [Entry, AllocationRequest, ReleaseReminder]
 - name: Flash sale management
   tags: [Event, Story, EventReport, SaleCancellation, Review, RelatedEntry]
 - name: Allocations

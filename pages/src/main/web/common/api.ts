@@ -58,7 +58,7 @@ export type SaleEvent = Api["EventView"];
 export type BallotView = NonNullable<SaleEvent["ballot"]>;
 export type OwnAllocation = Api["OwnAllocation"];
 
-export type OwnRequest = Api["OwnWish"];
+export type OwnAllocationRequest = Api["OwnAllocationRequest"];
 
 /** A customer's entry in a sale event. */
 export type Entry = Narrowed<

@@ -353,16 +353,16 @@ export interface paths {
     "/api/events/{id}/winners": {
         get: operations["eventReportWinners"];
     };
-    "/api/events/{id}/wishes": {
-        get: operations["wishAll"];
+    "/api/events/{id}/allocation-requests": {
+        get: operations["allocationRequestAll"];
     };
-    "/api/events/{id}/wishes/me": {
-        get: operations["wishMine"];
-        put: operations["wishWish"];
-        delete: operations["wishWithdraw"];
+    "/api/events/{id}/allocation-requests/me": {
+        get: operations["allocationRequestMine"];
+        put: operations["allocationRequestSave"];
+        delete: operations["allocationRequestWithdraw"];
     };
-    "/api/events/{id}/wishes/{wishId}/grant": {
-        post: operations["wishGrant"];
+    "/api/events/{id}/allocation-requests/{allocationRequestId}/grant": {
+        post: operations["allocationRequestGrant"];
     };
     "/api/events/{id}/write-offs": {
         post: operations["eventWriteOff"];
@@ -1185,7 +1185,7 @@ export interface components {
             listed: number;
             paid: number;
             taken: number;
-            wished: number;
+            requested: number;
         };
         AllocationView: {
             available?: number;
@@ -2437,7 +2437,7 @@ export interface components {
             orders: components["schemas"]["ShareOrder"][];
             quantity: number;
             taken: number;
-            wished: number;
+            requested: number;
         };
         Localized: {
             en: components["schemas"]["Names"];
@@ -2465,7 +2465,7 @@ export interface components {
             step?: string;
         };
         LoggedAction: {
-            action: "ALLOTTED" | "LISTED" | "UNLISTED" | "OPENED" | "TAKEN" | "DECLINED" | "WISHED" | "REMINDED" | "ENDED" | "GRANTED" | "GIVEN" | "RETURNED";
+            action: "ALLOTTED" | "LISTED" | "UNLISTED" | "OPENED" | "TAKEN" | "DECLINED" | "REQUESTED" | "REMINDED" | "ENDED" | "GRANTED" | "GIVEN" | "RETURNED";
             at: string;
             customerId?: string;
             number: number;
@@ -2827,7 +2827,7 @@ export interface components {
         NewUnpaidLimit: {
             bottlesMax: number;
         };
-        NewWish: {
+        NewAllocationRequest: {
             quantity: number;
         };
         NewWriteOff: {
@@ -2983,7 +2983,7 @@ export interface components {
             status: "OPEN" | "GRANTING" | "CLOSED";
             story?: components["schemas"]["EventStory"];
             taken: number;
-            wished: number;
+            requested: number;
         };
         OwnCoupon: {
             campaignId: string;
@@ -3006,7 +3006,7 @@ export interface components {
             quantity: number;
             status: "OPEN" | "GRANTING" | "CLOSED";
             taken: number;
-            wished: number;
+            requested: number;
         };
         OwnTerm: {
             en: string;
@@ -3017,7 +3017,7 @@ export interface components {
             others: string[];
             under?: string;
         };
-        OwnWish: {
+        OwnAllocationRequest: {
             granted?: number;
             orderId?: string;
             quantity: number;
@@ -3165,8 +3165,8 @@ export interface components {
             content: components["schemas"]["Winner"][];
             page: components["schemas"]["Page"];
         };
-        PageOfWish: {
-            content: components["schemas"]["Wish"][];
+        PageOfAllocationRequestView: {
+            content: components["schemas"]["AllocationRequestView"][];
             page: components["schemas"]["Page"];
         };
         PageOfWithdrawal: {
@@ -3196,7 +3196,7 @@ export interface components {
             orders: components["schemas"]["OrderView"][];
             quantity: number;
             share?: components["schemas"]["OfferedShare"];
-            wished: number;
+            requested: number;
         };
         Passkey: {
             createdAt: string;
@@ -3869,7 +3869,7 @@ export interface components {
             orders: components["schemas"]["ShareOrder"][];
             quantity: number;
             taken: number;
-            wished: number;
+            requested: number;
         };
         Shipment: {
             carrier: string;
@@ -4407,14 +4407,14 @@ export interface components {
             productId: string;
             quantity: number;
         };
-        Wish: {
+        AllocationRequestView: {
             customerId: string;
             eventId: string;
             granted?: number;
             id: string;
             orderId?: string;
             quantity: number;
-            wishedAt: string;
+            requestedAt: string;
         };
         Withdrawal: {
             deduction: number;
@@ -6755,7 +6755,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    wishAll: {
+    allocationRequestAll: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6771,13 +6771,13 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["PageOfWish"];
+                    "application/json": components["schemas"]["PageOfAllocationRequestView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    wishMine: {
+    allocationRequestMine: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6789,13 +6789,13 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["OwnWish"];
+                    "application/json": components["schemas"]["OwnAllocationRequest"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    wishWish: {
+    allocationRequestSave: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6806,19 +6806,19 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewWish"];
+                "application/json": components["schemas"]["NewAllocationRequest"];
             };
         };
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["OwnWish"];
+                    "application/json": components["schemas"]["OwnAllocationRequest"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    wishWithdraw: {
+    allocationRequestWithdraw: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6833,25 +6833,25 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    wishGrant: {
+    allocationRequestGrant: {
         parameters: {
             query?: {
                 productId?: string | null;
             };
             path: {
                 id: string;
-                wishId: string;
+                allocationRequestId: string;
             };
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewWish"];
+                "application/json": components["schemas"]["NewAllocationRequest"];
             };
         };
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["Wish"];
+                    "application/json": components["schemas"]["AllocationRequestView"];
                 };
             };
             default: components["responses"]["Problem"];

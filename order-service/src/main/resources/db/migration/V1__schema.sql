@@ -665,7 +665,7 @@ create table sale_decision (
 
 create index sale_decision_member on sale_decision (offer_id, member_id);
 
--- All that the SQL of sales may know about orders. The order of a wish that staff have granted draws
+-- All that the SQL of sales may know about orders. The order of an allocation request that staff have granted draws
 -- from the stock, so it has no sale_id. An order that has ended keeps its units until its saga has
 -- ended, too, which clears due_at. written_off has the units that did not come back then, for
 -- example because they broke. The sale must not offer them again.
@@ -695,7 +695,7 @@ cross join jsonb_array_elements(lines) with ordinality as ordered (line, line_nu
 left join (select id as sale_id, offer_id from sale) as item
     on item.offer_id = customer_order.sale_id
    and item.sale_id = coalesce((line ->> 'itemId')::uuid, customer_order.sale_id)
-where customer_order.sale_id is not null or origin = 'WISH';
+where customer_order.sale_id is not null or origin = 'ALLOCATION_REQUEST';
 
 -- The list of an allocation. A customer who was taken off it keeps the row while it has orders.
 create table allocation_share (
@@ -703,11 +703,11 @@ create table allocation_share (
     customer_id   uuid    not null,
     position      integer not null,
     quantity      integer not null,
-    wished        integer not null,
+    requested        integer not null,
     declined      boolean not null,
     removed       boolean not null default false,
     constraint allocation_share_once_per_customer primary key (allocation_id, customer_id),
-    constraint allocation_share_is_not_negative check (quantity >= 0 and wished >= 0),
+    constraint allocation_share_is_not_negative check (quantity >= 0 and requested >= 0),
     constraint allocation_share_of_a_sale foreign key (allocation_id) references sale (id)
 );
 
@@ -847,20 +847,20 @@ create trigger won_order_changed after update on customer_order for each row
     execute function note_won_order_change();
 
 -- How many more units the customers of a release would like. They are granted from what is left.
-create table wish (
+create table allocation_request (
     id          uuid        primary key,
     sale_id     uuid        not null references sale (id),
     customer_id uuid        not null,
     quantity    integer     not null,
-    wished_at   timestamptz not null,
+    requested_at   timestamptz not null,
     granted     integer,
     order_id    uuid        references customer_order (id),
     considered  boolean     not null default false, -- it has had its turn at the leftover
-    constraint wish_once_per_customer unique (sale_id, customer_id),
-    constraint wish_once_per_order unique (order_id),
-    constraint wish_is_positive check (quantity > 0),
-    constraint wish_granted_is_within_it check (granted between 1 and quantity),
-    constraint wish_granted_has_an_order check ((granted is null) = (order_id is null))
+    constraint allocation_request_once_per_customer unique (sale_id, customer_id),
+    constraint allocation_request_once_per_order unique (order_id),
+    constraint allocation_request_is_positive check (quantity > 0),
+    constraint allocation_request_granted_is_within_it check (granted between 1 and quantity),
+    constraint allocation_request_granted_has_an_order check ((granted is null) = (order_id is null))
 );
 
 -- What customers were told when they entered a release, for operators. It may lack results; pool and

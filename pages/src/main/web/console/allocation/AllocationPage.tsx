@@ -39,7 +39,7 @@ import { MessageField } from "./MessageField";
 import { AnnounceLink } from "../announcement/AnnounceLink";
 import { CustomerName } from "../customer/CustomerName";
 
-const FIGURES = ["listed", "taken", "wished", "granted", "given", "paid", "free"] as const;
+const FIGURES = ["listed", "taken", "requested", "granted", "given", "paid", "free"] as const;
 
 type Props = { allocation: Allocation; reload: () => Promise<unknown> };
 type ItemProps = Props & { item: AllocationItem };

@@ -138,7 +138,7 @@ function Events({ of }: { of: string }) {
 }
 
 function Event({ event }: { event: Participation }) {
-  const { eventId, name, opensAt, endsAt, share, wished, cancellationMessage, isOver } = event;
+  const { eventId, name, opensAt, endsAt, share, requested, cancellationMessage, isOver } = event;
   const steps = stepsOf(event);
   const area = share ? "allocations" : "events";
   const [verdict, look] = verdictOf(event);
@@ -165,7 +165,7 @@ function Event({ event }: { event: Participation }) {
           {story} {order && <OrderLink id={order.id} />}
         </p>
       ))}
-      {wished > 0 && <p>{words.request({ wished, granted: event.granted, isOver })}</p>}
+      {requested > 0 && <p>{words.request({ requested, granted: event.granted, isOver })}</p>}
       {cancellationMessage && <p>{words.saleCancelled({ message: cancellationMessage })}</p>}
     </li>
   );

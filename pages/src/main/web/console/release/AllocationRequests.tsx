@@ -22,10 +22,10 @@ export function AllocationRequests({ of, item }: { of: string; item: EventItem }
     <Rows
       title={text.allocationRequests}
       span={7}
-      path={apiPath("/api/events/{id}/wishes", { id: of, productId, size: 100 })}
+      path={apiPath("/api/events/{id}/allocation-requests", { id: of, productId, size: 100 })}
       idOf={({ id }) => id}
       columns={[
-        { title: text.since, cell: ({ wishedAt }) => <Since at={wishedAt} /> },
+        { title: text.since, cell: ({ requestedAt }) => <Since at={requestedAt} /> },
         { title: text.customer, cell: ({ customerId }) => <CustomerLink id={customerId} /> },
         { title: text.bottles, cell: ({ quantity }) => quantity, isAmount: true },
         { title: text.granted, cell: ({ granted }) => granted ?? "", isAmount: true },
@@ -46,10 +46,10 @@ export function AllocationRequests({ of, item }: { of: string; item: EventItem }
                     update(
                       await call(
                         "POST",
-                        apiPath("/api/events/{id}/wishes/{wishId}/grant", {
+                        apiPath("/api/events/{id}/allocation-requests/{allocationRequestId}/grant", {
                           id: of,
                           productId,
-                          wishId: id,
+                          allocationRequestId: id,
                         }),
                         { body },
                       ),

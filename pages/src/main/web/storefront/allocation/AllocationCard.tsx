@@ -26,7 +26,7 @@ export const AllocationCard = (props: Props & { isBrief?: boolean }) =>
   sharesOf(props.allocation).length > 1 ? <SeveralShares {...props} /> : <OneShare {...props} />;
 
 function OneShare({ allocation, reload, isBrief }: Props & { isBrief?: boolean }) {
-  const { eventId, name, productId, price, status, quantity, taken, wished, orders } = allocation;
+  const { eventId, name, productId, price, status, quantity, taken, requested, orders } = allocation;
   const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const id = useId();
   const text = releaseTexts.allocation;
@@ -75,7 +75,7 @@ function OneShare({ allocation, reload, isBrief }: Props & { isBrief?: boolean }
             pack={pack}
           />
         )}
-        {status === "GRANTING" && wished > allocation.granted && <p>{text.requestPending}</p>}
+        {status === "GRANTING" && requested > allocation.granted && <p>{text.requestPending}</p>}
       </div>
     </section>
   );

@@ -91,7 +91,7 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
         </p>
       )}
       <OfferedWines items={items} choice={canTake ? choice : undefined}>
-        {({ wine, orders, status, wished, granted }) => (
+        {({ wine, orders, status, requested, granted }) => (
           <>
             {orders.map(({ orderId, quantity, paid }) => (
               <p key={orderId}>
@@ -99,7 +99,7 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
                 <a href={`/orders/${orderId}`}>{messages.queue.showOrder}</a>
               </p>
             ))}
-            {status === "GRANTING" && wished > granted && <p>{text.requestPending}</p>}
+            {status === "GRANTING" && requested > granted && <p>{text.requestPending}</p>}
           </>
         )}
       </OfferedWines>

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/later";
-import type { OwnRequest } from "../../common/api";
+import type { OwnAllocationRequest } from "../../common/api";
 import { Change } from "../../common/Change";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
@@ -28,13 +28,13 @@ type Props = {
  * Lets the customer say how many more bottles they would like. Staff grant them after the release.
  */
 export function RequestMore({ event, productId, detail, isNew, pack }: Props) {
-  const path = apiPath("/api/events/{id}/wishes/me", {
+  const path = apiPath("/api/events/{id}/allocation-requests/me", {
     id: event,
     ...(productId && { productId }),
   });
   const [mayExist, setMayExist] = useState(!isNew);
   const loaded = useLoaded(mayExist ? path : undefined);
-  const request: OwnRequest | undefined = loaded.data ?? (isNew ? { quantity: 0 } : undefined);
+  const request: OwnAllocationRequest | undefined = loaded.data ?? (isNew ? { quantity: 0 } : undefined);
   const reload = async () => (mayExist ? loaded.reload() : setMayExist(true));
   const { isBusy, problem, run } = useAction();
   const text = releaseTexts.request;

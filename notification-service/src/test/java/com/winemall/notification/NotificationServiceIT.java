@@ -1051,7 +1051,7 @@ class NotificationServiceIT {
                         end,
                         now));
         QUEUES.send(new SaleNotice.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
-        QUEUES.send(new SaleNotice.RequestNotGranted(event, customer, 5, "Spring", now, null));
+        QUEUES.send(new SaleNotice.AllocationRequestNotGranted(event, customer, 5, "Spring", now, null));
 
         sending.await().until(() -> SES.mailsTo(address).size() >= 5);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))

@@ -55,7 +55,7 @@ class TableOwnersTest {
                     List.of(
                             "sale",
                             "sale_order",
-                            "wish",
+                            "allocation_request",
                             "allocation_share",
                             "allocation_log",
                             "ballot",
@@ -127,8 +127,8 @@ class TableOwnersTest {
         assertThat(
                         violations(
                                 Path.of("backoffice/C.java"),
-                                "\"\"\"\nupdate wish set granted = 1 from sale\"\"\""))
-                .containsExactly("C.java of backoffice writes wish");
+                                "\"\"\"\nupdate allocation_request set granted = 1 from sale\"\"\""))
+                .containsExactly("C.java of backoffice writes allocation_request");
         assertThat(
                         violations(
                                 Path.of("orders/D.java"),

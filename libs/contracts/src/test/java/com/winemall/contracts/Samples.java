@@ -37,7 +37,7 @@ import com.winemall.contracts.order.SaleNotice.BallotEntryExcluded;
 import com.winemall.contracts.order.SaleNotice.BallotEntryReadmitted;
 import com.winemall.contracts.order.SaleNotice.BallotLost;
 import com.winemall.contracts.order.SaleNotice.BallotWinReduced;
-import com.winemall.contracts.order.SaleNotice.RequestNotGranted;
+import com.winemall.contracts.order.SaleNotice.AllocationRequestNotGranted;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
@@ -549,7 +549,7 @@ final class Samples {
                         AT,
                         AT));
         add(Topics.ORDER_QUEUES, new AllocationWithdrawn(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
-        add(Topics.ORDER_QUEUES, new RequestNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
+        add(Topics.ORDER_QUEUES, new AllocationRequestNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
 
         add(
                 Topics.ORDER_OUTCOMES,
@@ -888,7 +888,7 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new RequestNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, TITLE));
+                new AllocationRequestNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, TITLE));
         add(
                 Topics.ORDER_REPLIES,
                 "titled",

@@ -507,7 +507,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_rebuild_keeps_the_part_that_was_given_back_and_the_wish_for_fewer() {
+    void a_rebuild_keeps_the_part_that_was_given_back_and_whether_fewer_are_accepted() {
         var pool = open(new PoolTerms(UUID.randomUUID(), 3, 3, true, 0, Instant.EPOCH, null));
         var winner =
                 admissions(List.of(decide(service, pool, arrival(UUID.randomUUID(), null, 3))))

@@ -27,7 +27,7 @@ public enum MailKind {
     BALLOT_WIN_REDUCED(OfferMail.BallotWinReduced.class),
     BALLOT_ENTRY_EXCLUDED(OfferMail.BallotEntryExcluded.class),
     BALLOT_ENTRY_READMITTED(OfferMail.BallotEntryReadmitted.class),
-    WISH_NOT_GRANTED(OfferMail.RequestNotGranted.class),
+    ALLOCATION_REQUEST_NOT_GRANTED(OfferMail.AllocationRequestNotGranted.class),
     PAYMENT_REMINDER(OrderMail.PaymentReminder.class),
     PAYMENT_INSTRUCTIONS(OrderMail.PaymentInstructions.class),
     PAYMENT_REQUEST_REVISED(OrderMail.PaymentRequestRevised.class),

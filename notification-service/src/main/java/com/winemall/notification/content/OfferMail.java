@@ -169,5 +169,5 @@ public sealed interface OfferMail extends MailContent {
 
     record BallotEntryReadmitted(String name, String path) implements OfferMail {}
 
-    record RequestNotGranted(String name, @Nullable LocalizedText wine) implements AboutOffer {}
+    record AllocationRequestNotGranted(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 }

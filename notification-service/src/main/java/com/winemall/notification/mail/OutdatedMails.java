@@ -51,7 +51,7 @@ public final class OutdatedMails {
             and split_part(later.cause, '/', 1) = split_part(earlier.cause, '/', 1)
             and case when later.kind = 'SALE_CANCELLED'
                          then earlier.kind in ('QUEUE_JOINED', 'QUEUE_CLOSED', 'ALLOCATION_OFFERED',
-                                               'ALLOCATION_REMINDER', 'WISH_NOT_GRANTED',
+                                               'ALLOCATION_REMINDER', 'ALLOCATION_REQUEST_NOT_GRANTED',
                                                'BALLOT_LOST', 'BALLOT_ENTERED', 'BALLOT_LISTED')
                               and later.facts ->> 'othersStay' is distinct from 'true'
                      when later.kind = 'QUEUE_CLOSED'

@@ -133,8 +133,8 @@ class SaleMailListener extends MailListener<SaleNotice> {
                     case SaleNotice.BallotEntryReadmitted it ->
                             new OfferMail.BallotEntryReadmitted(
                                     it.eventName(), "/events/" + it.saleId());
-                    case SaleNotice.RequestNotGranted it ->
-                            new OfferMail.RequestNotGranted(it.eventName(), it.wine());
+                    case SaleNotice.AllocationRequestNotGranted it ->
+                            new OfferMail.AllocationRequestNotGranted(it.eventName(), it.wine());
                 },
                 scheduleOf(event));
     }

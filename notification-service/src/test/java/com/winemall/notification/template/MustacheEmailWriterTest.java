@@ -425,7 +425,7 @@ class MustacheEmailWriterTest {
                 List.of(
                         new OfferMail.AllocationWithdrawn("Spring", null),
                         new OfferMail.BallotLost("Spring", "/events/1", Instant.EPOCH, false, null),
-                        new OfferMail.RequestNotGranted("Spring", null));
+                        new OfferMail.AllocationRequestNotGranted("Spring", null));
 
         for (MailContent offer : offers) {
             var email = WRITER.write(claimed(offer, recipient(language)));
@@ -1213,7 +1213,7 @@ class MustacheEmailWriterTest {
         var translated = WRITER.write(claimed(canceled(CancelReason.CUSTOMER_REQUEST), reader));
         var withoutSentence = WRITER.write(claimed(canceled(CancelReason.OPERATOR), reader));
         var withoutTemplate =
-                WRITER.write(claimed(new OfferMail.RequestNotGranted("Spring", wine), reader));
+                WRITER.write(claimed(new OfferMail.AllocationRequestNotGranted("Spring", wine), reader));
 
         assertThat(translated.subject()).isEqualTo("[Test Cellar] Via mendo estas nuligita");
         assertThat(translated.text()).startsWith("Vi petis tion.\n\n-- \nTest Cellar, represented");

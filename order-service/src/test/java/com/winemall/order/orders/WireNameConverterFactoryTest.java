@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.convert.ConversionFailedException;
@@ -24,7 +23,6 @@ class WireNameConverterFactoryTest {
         assertThat(conversions.convert("RESERVED", OrderStatus.class))
                 .isEqualTo(OrderStatus.BACKORDERED);
         assertThat(conversions.convert("PAYING", OrderStatus.class)).isEqualTo(OrderStatus.PAYING);
-        assertThat(conversions.convert("WISHED", Action.class)).isEqualTo(Action.REQUESTED);
         assertThatThrownBy(() -> conversions.convert("BACKORDERED", OrderStatus.class))
                 .isInstanceOf(ConversionFailedException.class);
     }

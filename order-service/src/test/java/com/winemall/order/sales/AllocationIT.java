@@ -22,7 +22,7 @@ import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.AllocationEnding;
 import com.winemall.contracts.order.SaleNotice.AllocationOffered;
 import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
-import com.winemall.contracts.order.SaleNotice.RequestNotGranted;
+import com.winemall.contracts.order.SaleNotice.AllocationRequestNotGranted;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.firstcome.pool.AdmissionAttempt;
@@ -182,7 +182,7 @@ class AllocationIT {
             as(kim).post(event("/entries"), invalid).expect(400);
         }
         var taken = as(kim).post(event("/entries"), entry.formatted(merchant.wine, 1, white, 2));
-        as(kim).put(event("/wishes/me?productId=" + white), "{\"quantity\":2}").expect(200);
+        as(kim).put(event("/allocation-requests/me?productId=" + white), "{\"quantity\":2}").expect(200);
         var file = admin.with("Accept", "text/csv").get(event("/allocations")).content();
 
         assertThat(tooMany.expect(409).text("productId")).isEqualTo(white.toString());
@@ -195,7 +195,7 @@ class AllocationIT {
                 .containsExactly(merchant.wine, white);
         assertThat(as(kim).get("/api/allocations/me").body()).hasSize(1);
         assertThat(own(kim).path("items").findValuesAsString("taken")).containsExactly("1", "2");
-        assertThat(own(kim).path("items").findValuesAsString("wished")).containsExactly("0", "2");
+        assertThat(own(kim).path("items").findValuesAsString("requested")).containsExactly("0", "2");
         assertThat(csv("PUT", "", file).expect(200).at("items").findValuesAsString("listed"))
                 .containsExactly("2", "4");
         assertThat(notices.messages())
@@ -581,16 +581,16 @@ class AllocationIT {
 
         merchant.command(id, "close");
         var first = placed(lee);
-        var withdrawn = as(lee).delete(event("/wishes/me"));
+        var withdrawn = as(lee).delete(event("/allocation-requests/me"));
         lapse(first.orderId(), lee);
         pay(placed(park).orderId(), park, 1);
 
         assertThat(first.paymentWindow()).isEqualTo(Duration.ofDays(2));
-        assertThat(withdrawn.code()).isEqualTo("WISH_GRANTED");
-        assertThat(as(park).get(event("/wishes/me")).text("granted")).isEqualTo("1");
+        assertThat(withdrawn.code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
+        assertThat(as(park).get(event("/allocation-requests/me")).text("granted")).isEqualTo("1");
         awaitStatus("CLOSED");
         var notGranted =
-                notices.await(it -> it instanceof RequestNotGranted && it.saleId().equals(id));
+                notices.await(it -> it instanceof AllocationRequestNotGranted && it.saleId().equals(id));
         assertThat(notGranted.customerId()).isEqualTo(last.id());
         assertThat(shares("granted")).containsExactly("0", "0", "1", "0");
     }
@@ -854,7 +854,7 @@ class AllocationIT {
     }
 
     private Answer request(Member member, int quantity) {
-        return as(member).put(event("/wishes/me"), "{\"quantity\":" + quantity + "}");
+        return as(member).put(event("/allocation-requests/me"), "{\"quantity\":" + quantity + "}");
     }
 
     private Answer give(Member member, int quantity) {

@@ -134,7 +134,7 @@ class CallersIT {
     void a_release_tells_who_got_the_bottle_who_came_too_late_and_who_did_not_come() {
         var release = merchant.opened(plan().quantity(1));
         var order = enter(release, kim).text("orderId");
-        shop.as(kim.id()).put("/api/events/" + release + "/wishes/me", "{\"quantity\":2}");
+        shop.as(kim.id()).put("/api/events/" + release + "/allocation-requests/me", "{\"quantity\":2}");
         enter(release, lee);
         merchant.command(release, "close");
 
@@ -147,7 +147,7 @@ class CallersIT {
         var first = part(kim, release);
         assertThat(first.path("orders").findValuesAsString("id")).containsExactly(order);
         assertThat(first.path("attempts")).isEmpty();
-        assertThat(first.path("wished").asInt()).isEqualTo(2);
+        assertThat(first.path("requested").asInt()).isEqualTo(2);
         var absent = part(members.add("Park", true), release);
         assertThat(absent.path("attempts")).isEmpty();
         assertThat(absent.path("orders")).isEmpty();

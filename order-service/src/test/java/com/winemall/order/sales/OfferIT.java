@@ -69,7 +69,7 @@ class OfferIT {
             assertThat(report.at("/wines").findValuesAsString("productId"))
                     .containsExactlyInAnyOrder(red.toString(), white.toString(), sweet.toString());
             var ofRed = ordered(event, shop.newCustomer(), red);
-            var request = "/api/events/" + event + "/wishes/me";
+            var request = "/api/events/" + event + "/allocation-requests/me";
             shop.customer.put(request + "?productId=" + white, "{\"quantity\":3}").expect(200);
             assertThat(shop.customer.get(request + "?productId=" + white).number("quantity"))
                     .isEqualTo(3);

@@ -1114,15 +1114,15 @@ class ReleaseSaleIT {
         assertThat(grants.stream().map(CompletableFuture::join).map(Answer::orderId))
                 .containsOnly(placed.orderId());
         assertThat(grants.stream().map(CompletableFuture::join).map(Answer::code))
-                .containsExactlyInAnyOrder("", "WISH_GRANTED", "WISH_GRANTED");
+                .containsExactlyInAnyOrder("", "ALLOCATION_REQUEST_GRANTED", "ALLOCATION_REQUEST_GRANTED");
         assertThat(placed.lines()).containsExactly(new OrderLine(wine, 2, PRICE));
         assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.CANCEL);
         assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
-        var mine = guest.get("/api/events/" + event + "/wishes/me");
+        var mine = guest.get("/api/events/" + event + "/allocation-requests/me");
         assertThat(mine.number("granted")).isEqualTo(2);
         assertThat(mine.orderId()).isEqualTo(placed.orderId());
-        assertThat(withdraw(event, guest).code()).isEqualTo("WISH_GRANTED");
-        assertThat(request(event, guest, 1).code()).isEqualTo("WISH_GRANTED");
+        assertThat(withdraw(event, guest).code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
+        assertThat(request(event, guest, 1).code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
     }
 
     @Test
@@ -1159,7 +1159,7 @@ class ReleaseSaleIT {
                 .update();
 
         assertThat(request(event, newGuest(), 1).code()).isEqualTo("ENTRY_NOT_FOUND");
-        assertThat(guests.get(1).get("/api/events/" + event + "/wishes/me").number("quantity"))
+        assertThat(guests.get(1).get("/api/events/" + event + "/allocation-requests/me").number("quantity"))
                 .isZero();
         assertThat(requests(event).at("/content").valueStream())
                 .extracting(it -> it.get("customerId").asString(), it -> it.get("quantity").asInt())
@@ -1578,20 +1578,20 @@ class ReleaseSaleIT {
     }
 
     private Answer request(SaleId event, Client guest, int quantity) {
-        var path = "/api/events/" + event + "/wishes/me";
+        var path = "/api/events/" + event + "/allocation-requests/me";
         return guest.put(path, "{\"quantity\":" + quantity + "}");
     }
 
     private Answer withdraw(SaleId event, Client guest) {
-        return guest.delete("/api/events/" + event + "/wishes/me");
+        return guest.delete("/api/events/" + event + "/allocation-requests/me");
     }
 
     private Answer requests(SaleId event) {
-        return admin.get("/api/events/" + event + "/wishes");
+        return admin.get("/api/events/" + event + "/allocation-requests");
     }
 
     private Answer grant(SaleId event, String request, int quantity) {
-        var path = "/api/events/" + event + "/wishes/" + request + "/grant";
+        var path = "/api/events/" + event + "/allocation-requests/" + request + "/grant";
         return admin.post(path, "{\"quantity\":" + quantity + "}");
     }
 

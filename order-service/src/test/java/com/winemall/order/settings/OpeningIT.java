@@ -49,7 +49,7 @@ class OpeningIT {
                         List.of(
                                 shop.customer.post("/api/orders", ORDER),
                                 shop.customer.post(event + "/entries", one),
-                                shop.customer.put(event + "/wishes/me", one)))
+                                shop.customer.put(event + "/allocation-requests/me", one)))
                 .allSatisfy(
                         answer -> assertThat(answer.expect(409).code()).isEqualTo("SHOP_NOT_OPEN"));
         var trial = shop.admin.post("/api/orders", ORDER).expect(202);

@@ -90,7 +90,7 @@ class DataLossGateIT {
                                         "{\"method\":\"CARD\",\"token\":\"tok_ok\"}"),
                                 shop.customer.post(event + "/entries", one),
                                 shop.admin.post(
-                                        event + "/wishes/" + UUID.randomUUID() + "/grant", one),
+                                        event + "/allocation-requests/" + UUID.randomUUID() + "/grant", one),
                                 shop.admin.post(
                                         event + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))

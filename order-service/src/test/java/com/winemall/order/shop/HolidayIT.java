@@ -56,7 +56,7 @@ class HolidayIT {
                                 shop.customer.withKey("a key").post("/api/orders", ORDER),
                                 shop.customer.post(event + "/entries", one),
                                 shop.admin.post(
-                                        event + "/wishes/" + UUID.randomUUID() + "/grant", one),
+                                        event + "/allocation-requests/" + UUID.randomUUID() + "/grant", one),
                                 shop.admin.post(
                                         event + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))
@@ -65,7 +65,7 @@ class HolidayIT {
                     assertThat(answer.text("until")).isEqualTo(tomorrow.toString());
                     assertThat(answer.text("/message/ko")).isEqualTo("설 연휴");
                 });
-        assertThat(shop.admin.put(event + "/wishes/me", one).code()).isEqualTo("SHOP_CLOSED");
+        assertThat(shop.admin.put(event + "/allocation-requests/me", one).code()).isEqualTo("SHOP_CLOSED");
 
         shop.admin.delete("/api/closure").expect(204);
         shop.customer.withKey("a key").post("/api/orders", ORDER).expect(202);

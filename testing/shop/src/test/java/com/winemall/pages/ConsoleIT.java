@@ -216,7 +216,7 @@ class ConsoleIT extends ConsoleTest {
         // The log of admissions is published when the release has returned its bottles.
         eventually()
                 .until(() -> merchant.login().get(release.path() + "/admissions").status() == 200);
-        buyer.login().put(release.path() + "/wishes/me", Map.of("quantity", 3)).expect(200);
+        buyer.login().put(release.path() + "/allocation-requests/me", Map.of("quantity", 3)).expect(200);
         return release;
     }
 
@@ -927,7 +927,7 @@ class ConsoleIT extends ConsoleTest {
         dialog().getByLabel("Bottles").fill("2");
         confirm();
 
-        var request = customer.login().get(release.path() + "/wishes/me").expect(200).body();
+        var request = customer.login().get(release.path() + "/allocation-requests/me").expect(200).body();
         assertThat(request.get("granted").asInt()).isEqualTo(2);
         assertThat(link(numberOf(new Order(customer, request.get("orderId").asString()))).first())
                 .isVisible();

@@ -161,7 +161,7 @@ class DeskPagesIT extends ConsoleTest {
                 .forEach(sale -> merchant.awaitStatus(sale, "OPEN"));
         var unpaid = customer.orderOf(customer.enter(sales.unpaid())).awaitStatus("NOTPAYED");
         customer.login()
-                .put(sales.unpaid().path() + "/wishes/me", Map.of("quantity", 2))
+                .put(sales.unpaid().path() + "/allocation-requests/me", Map.of("quantity", 2))
                 .expect(200);
         rival.orderOf(rival.enter(sales.soldOut())).pay();
         rival.orderOf(rival.enter(sales.waitlisted())).pay();

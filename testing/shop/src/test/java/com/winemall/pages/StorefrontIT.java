@@ -549,7 +549,7 @@ class StorefrontIT extends ShoppingTest {
         assertThat(page.getByText("You have requested 3 more.")).isVisible();
         assertThat(
                         customer.login()
-                                .get(release.path() + "/wishes/me")
+                                .get(release.path() + "/allocation-requests/me")
                                 .body()
                                 .get("quantity")
                                 .asInt())

@@ -589,7 +589,7 @@ final class SaleWorld {
                 sale.notices().stream()
                         .skip(noticesSeen)
                         // These two are about a single wine.
-                        .filter(it -> !(it instanceof SaleNotice.RequestNotGranted))
+                        .filter(it -> !(it instanceof SaleNotice.AllocationRequestNotGranted))
                         .filter(it -> !(it instanceof SaleNotice.BallotWinReduced))
                         .map(it -> List.of(it.customerId(), it.getClass()))
                         .toList();

@@ -84,12 +84,12 @@ class ReleaseIT {
         assertThat(due.atZone(ZoneId.of("Asia/Seoul")).getHour()).isBetween(9, 21);
 
         MALL.client()
-                .put(event + "/wishes/me", first.accessToken(), Map.of("quantity", 2))
+                .put(event + "/allocation-requests/me", first.accessToken(), Map.of("quantity", 2))
                 .expect(200);
         post(event + "/close", Map.of()).expect(200);
         var request =
                 eventually(TIMEOUT)
-                        .until(() -> own(event + "/wishes/me", first), it -> it.has("orderId"));
+                        .until(() -> own(event + "/allocation-requests/me", first), it -> it.has("orderId"));
         assertThat(request.get("granted").asInt()).isEqualTo(1);
         var granted = payable(request);
         MALL.auditHolds();

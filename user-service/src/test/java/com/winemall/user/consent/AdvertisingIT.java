@@ -82,22 +82,22 @@ class AdvertisingIT {
     void a_minor_loses_the_consent_and_can_agree_again_only_as_an_adult() {
         var member = api.aMember(email);
         confirm(member.id());
-        var wish = "/api/users/me/advertising";
+        var consentPath = "/api/users/me/advertising";
         var check = "/api/users/me/identification";
-        api.put(wish, Map.of("agreed", true), member.bearer());
+        api.put(consentPath, Map.of("agreed", true), member.bearer());
 
         api.post(check, Map.of("token", "tok_minor"), member.bearer());
-        api.put(wish, Map.of("agreed", false), member.bearer());
+        api.put(consentPath, Map.of("agreed", false), member.bearer());
         api.importCustomers("", "Email,OPTIN_TIME\n" + email + ",2024-03-01");
 
-        assertThat(api.put(wish, Map.of("agreed", true), member.bearer()).outcome())
+        assertThat(api.put(consentPath, Map.of("agreed", true), member.bearer()).outcome())
                 .isEqualTo("403 UNDER_AGE");
         assertThat(events.membership(member.id()).advertising()).isNull();
         assertThat(events.membership(member.id()).minor()).isTrue();
 
         api.post(check, Map.of("token", "tok_adult"), member.bearer());
         assertThat(events.membership(member.id()).minor()).isNull();
-        api.put(wish, Map.of("agreed", true), member.bearer());
+        api.put(consentPath, Map.of("agreed", true), member.bearer());
 
         assertThat(decision(member.id()).agreed()).isTrue();
     }

@@ -257,8 +257,8 @@ public sealed interface SaleNotice extends Message {
             implements SaleNotice {}
 
     /// An allocation has ended without a unit for the customer's request.
-    @WireName("WishNotGranted")
-    record RequestNotGranted(
+    @WireName("AllocationRequestNotGranted")
+    record AllocationRequestNotGranted(
             SaleId saleId,
             CustomerId customerId,
             long ticket,

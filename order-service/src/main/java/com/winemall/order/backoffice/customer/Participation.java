@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param attempts the entry attempts that did not result in an order, oldest first
 /// @param orders the customer's orders in the sale, oldest first
 /// @param share the customer's share; allocations only
-/// @param wished the units requested beyond the purchase limit or share
+/// @param requested the units requested beyond the purchase limit or share
 /// @param granted the requested units that were granted; their orders are included in `orders`
 record Participation(
         SaleId eventId,
@@ -31,7 +31,7 @@ record Participation(
         List<Attempt> attempts,
         List<OrderView> orders,
         @Nullable OfferedShare share,
-        int wished,
+        int requested,
         int granted) {
 
     /// An entry attempt that did not result in an order.

@@ -59,9 +59,9 @@ class ParticipationRepository {
                             select offer_id, sale.quantity, opens_at, ends_at, cancellation_message,
                                    status not in ('SCHEDULED', 'ALLOTTING', 'OPEN') as is_over,
                                    null::integer as share, false as declined, false as removed,
-                                   wish.quantity as wished, wish.granted
+                                   allocation_request.quantity as requested, allocation_request.granted
                             from sale
-                            left join wish on wish.sale_id = sale.id and customer_id = :customer
+                            left join allocation_request on allocation_request.sale_id = sale.id and customer_id = :customer
                             where kind <> 'ALLOCATION' and offer_id = any(:events::uuid[])
                                or offer_id in (select offer_id from sale
                                                where kind = 'RELEASE' and opens_at <= :now and price is not null
@@ -74,7 +74,7 @@ class ParticipationRepository {
                             union all
                             select offer_id, sale.quantity, offered_at, ends_at, cancellation_message,
                                    status not in ('OPEN', 'CLOSING', 'SETTLED'), share.quantity, declined,
-                                   removed, wished,
+                                   removed, requested,
                                    (select sum(log.quantity)::integer
                                     from allocation_log log
                                     where log.allocation_id = sale.id and action = 'GRANTED'
@@ -89,7 +89,7 @@ class ParticipationRepository {
                                     then min(item.cancellation_message) end as cancellation_message,
                                coalesce(sum(share) filter (where not removed), sum(share))::integer as share,
                                bool_or(declined) as declined, bool_and(removed) as removed,
-                               coalesce(sum(wished), 0) as wished, coalesce(sum(granted), 0) as granted
+                               coalesce(sum(requested), 0) as requested, coalesce(sum(granted), 0) as granted
                         from item
                         join sale offer on offer.id = item.offer_id
                         group by offer.id
@@ -131,7 +131,7 @@ class ParticipationRepository {
                         ? null
                         : new OfferedShare(
                                 share, row.getBoolean("declined"), row.getBoolean("removed")),
-                row.getInt("wished"),
+                row.getInt("requested"),
                 row.getInt("granted"));
     }
 
@@ -206,10 +206,10 @@ class ParticipationRepository {
                                 select customer_order.id,
                                        coalesce(customer_order.sale_id, sale.offer_id) as sale_id
                                 from customer_order
-                                left join wish on wish.order_id = customer_order.id
-                                left join sale on sale.id = wish.sale_id
+                                left join allocation_request on allocation_request.order_id = customer_order.id
+                                left join sale on sale.id = allocation_request.sale_id
                                 where customer_order.customer_id = :customer
-                                  and coalesce(customer_order.sale_id, wish.sale_id) is not null
+                                  and coalesce(customer_order.sale_id, allocation_request.sale_id) is not null
                                 order by placed_at desc
                                 limit 100
                                 """)

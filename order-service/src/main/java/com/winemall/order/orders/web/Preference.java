@@ -24,11 +24,11 @@ final class Preference {
         if (header == null) {
             return null;
         }
-        var wish = WAIT.matcher(header);
-        if (!wish.find()) {
+        var matcher = WAIT.matcher(header);
+        if (!matcher.find()) {
             return null;
         }
-        var wanted = Duration.ofSeconds(Long.parseLong(wish.group(1)));
+        var wanted = Duration.ofSeconds(Long.parseLong(matcher.group(1)));
         return wanted.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : wanted;
     }
 }

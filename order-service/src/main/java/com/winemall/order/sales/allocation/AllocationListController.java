@@ -37,7 +37,7 @@ class AllocationListController {
 
     private static final String CSV = "text/csv";
     private static final List<String> COLUMNS_OF_A_WINE =
-            List.of("quantity", "taken", "declined", "wished", "granted", "given", "paid");
+            List.of("quantity", "taken", "declined", "requested", "granted", "given", "paid");
 
     private final SaleRepository sales;
     private final SaleFinder known;
@@ -138,7 +138,7 @@ class AllocationListController {
                     it.quantity(),
                     it.taken(),
                     it.declined(),
-                    it.wished(),
+                    it.requested(),
                     it.granted(),
                     it.given(),
                     it.paid());

@@ -128,7 +128,7 @@ record AllocationView(
     /// @param customers the number of customers on the list
     /// @param listed the units offered as shares
     /// @param taken the units ordered from shares
-    /// @param wished the additional units requested
+    /// @param requested the additional units requested
     /// @param granted the requested units that were granted
     /// @param given the units granted manually by staff
     /// @param paid the units paid for
@@ -138,7 +138,7 @@ record AllocationView(
             int customers,
             int listed,
             int taken,
-            int wished,
+            int requested,
             int granted,
             int given,
             int paid,

@@ -12,7 +12,7 @@ import java.util.List;
 /// @param quantity the units offered
 /// @param taken the units ordered from the share
 /// @param declined whether the customer declined the offer
-/// @param wished the additional units requested
+/// @param requested the additional units requested
 /// @param granted the requested units that were granted
 /// @param given the units granted manually by staff
 /// @param orders the customer's orders from the allocation
@@ -20,7 +20,7 @@ record ShareView(
         int quantity,
         int taken,
         boolean declined,
-        int wished,
+        int requested,
         int granted,
         int given,
         List<ShareOrder> orders) {

@@ -59,10 +59,10 @@ class AllocationInvariants {
                         from drawn
                         left join allocation_share share using (allocation_id, customer_id)
                         where action <> 'GIVEN'
-                        group by allocation_id, customer_id, action, share.quantity, share.wished
+                        group by allocation_id, customer_id, action, share.quantity, share.requested
                         having sum(drawn.quantity)
                                > coalesce(case action when 'TAKEN' then share.quantity
-                                                      else share.wished end, 0)
+                                                      else share.requested end, 0)
                         """);
     }
 

@@ -31,7 +31,7 @@ class JdbcAllocationRepository implements AllocationRepository {
 
     private static final String SHARES =
             """
-            select customer_id, position, quantity, wished, declined, removed
+            select customer_id, position, quantity, requested, declined, removed
             from allocation_share where allocation_id = :id
             """;
     private static final String DRAWS =
@@ -134,7 +134,7 @@ class JdbcAllocationRepository implements AllocationRepository {
                         column("customer_id", "uuid", Share::customerId),
                         column("position", "integer", Share::position),
                         column("quantity", "integer", Share::quantity),
-                        column("wished", "integer", Share::requested),
+                        column("requested", "integer", Share::requested),
                         column("declined", "boolean", Share::declined),
                         column("removed", "boolean", Share::removed)));
     }
@@ -214,7 +214,7 @@ class JdbcAllocationRepository implements AllocationRepository {
                 customer(row),
                 row.getInt("position"),
                 row.getInt("quantity"),
-                row.getInt("wished"),
+                row.getInt("requested"),
                 row.getBoolean("declined"),
                 row.getBoolean("removed"),
                 false);
@@ -222,7 +222,7 @@ class JdbcAllocationRepository implements AllocationRepository {
 
     private static AllocationOrder draw(ResultSet row, int number) throws SQLException {
         return new AllocationOrder(
-                AllocationLogEntry.Action.of(row.getString("action")),
+                AllocationLogEntry.Action.valueOf(row.getString("action")),
                 customer(row),
                 new OrderId(row.getObject("order_id", UUID.class)),
                 row.getInt("ordered"),

@@ -21,22 +21,22 @@ import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `wish`.
+/// The table `allocation_request`.
 @Repository
 class JdbcAllocationRequestRepository implements AllocationRequestRepository {
 
     private static final String OF_RELEASE =
             """
-            select id, (select offer_id from sale where sale.id = wish.sale_id) as event_id,
-                   customer_id, quantity, wished_at as requested_at, granted, order_id
-            from wish
+            select id, (select offer_id from sale where sale.id = allocation_request.sale_id) as event_id,
+                   customer_id, quantity, requested_at, granted, order_id
+            from allocation_request
             where sale_id = :release
             """;
     private static final RowMapper<AllocationRequest> ROW =
             RecordMapper.of(AllocationRequest.class);
     private static final SqlTable<AllocationRequest> DECIDED =
             new SqlTable<>(
-                    "wish",
+                    "allocation_request",
                     "id",
                     List.of(
                             column("id", "uuid", AllocationRequest::id),
@@ -72,10 +72,10 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
         int changed =
                 jdbc.sql(
                                 """
-                                insert into wish (id, sale_id, customer_id, quantity, wished_at)
+                                insert into allocation_request (id, sale_id, customer_id, quantity, requested_at)
                                 values (:id, :release, :customer, :quantity, :at)
-                                on conflict on constraint wish_once_per_customer
-                                do update set quantity = excluded.quantity where wish.order_id is null
+                                on conflict on constraint allocation_request_once_per_customer
+                                do update set quantity = excluded.quantity where allocation_request.order_id is null
                                 """)
                         .param("id", request.id())
                         .param("release", request.eventId().value())
@@ -90,7 +90,7 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
     public void remove(SaleId release, CustomerId customer) {
         jdbc.sql(
                         """
-                        delete from wish
+                        delete from allocation_request
                         where sale_id = :release and customer_id = :customer and order_id is null
                         """)
                 .param("release", release.value())
@@ -114,7 +114,7 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
                         release,
                         """
                         and (:after::uuid is null or (order_id is not null, id) >
-                             (select order_id is not null, id from wish where id = :after::uuid))
+                             (select order_id is not null, id from allocation_request where id = :after::uuid))
                         order by order_id is not null, id
                         offset :offset limit :size
                         """)
@@ -144,8 +144,8 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
                         """
                         and order_id is null and not considered
                         and exists (select from sale_order
-                                    where sale_order.sale_id = wish.sale_id
-                                      and sale_order.customer_id = wish.customer_id
+                                    where sale_order.sale_id = allocation_request.sale_id
+                                      and sale_order.customer_id = allocation_request.customer_id
                                       and sale_order.quantity > 0 and not is_ended)
                         order by id
                         limit :max
@@ -160,7 +160,7 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
     /// accounts.
     private JdbcClient.StatementSpec ofPresentCustomers(SaleId release, String conditions) {
         var customers =
-                jdbc.sql("select customer_id from wish where sale_id = :release")
+                jdbc.sql("select customer_id from allocation_request where sale_id = :release")
                         .param("release", release.value())
                         .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
                         .list();
@@ -180,7 +180,7 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
     public void reopen(Collection<OrderId> orders) {
         jdbc.sql(
                         """
-                        update wish set granted = null, order_id = null
+                        update allocation_request set granted = null, order_id = null
                         where order_id = any(:orders::uuid[])
                         """)
                 .param("orders", texts(orders, OrderId::value))

@@ -29,7 +29,7 @@ record JdbcSaleRecordRepository(
             """
             from sale_order
             where id in (select id from sale_order where sale_id in (:id)
-                         union select order_id from wish where sale_id in (:id))
+                         union select order_id from allocation_request where sale_id in (:id))
               and (sale_id in (:id) or sale_id is null)
             """;
 
@@ -160,10 +160,10 @@ record JdbcSaleRecordRepository(
     public UnitsLeft unitsLeft() {
         return sql("""
         select (quantity - taken - (
-                    select coalesce(sum(case when has_units then coalesce(units_kept, wish.granted)
+                    select coalesce(sum(case when has_units then coalesce(units_kept, allocation_request.granted)
                                                  else written_off end), 0)
-                    from wish join sale_order on sale_order.id = wish.order_id
-                    where wish.sale_id = :id))::integer as free,
+                    from allocation_request join sale_order on sale_order.id = allocation_request.order_id
+                    where allocation_request.sale_id = :id))::integer as free,
                exists (select from sale_order
                        where sale_id = :id
                          and (is_unpaid or is_ended and has_units)) as may_grow

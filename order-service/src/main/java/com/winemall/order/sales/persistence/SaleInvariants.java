@@ -52,7 +52,7 @@ class SaleInvariants {
                 select sale.id, sale.id || ': ' || sale_order.id || ' is ' || sale_order.status
                 from sale
                 cross join lateral (select id from sale_order where sale_id = sale.id
-                                    union select order_id from wish where sale_id = sale.id) as own
+                                    union select order_id from allocation_request where sale_id = sale.id) as own
                 join sale_order
                      on sale_order.id = own.id and coalesce(sale_order.sale_id, sale.id) = sale.id
                 where cancelled_at is not null and cancellation_due_at is null
@@ -118,7 +118,7 @@ class SaleInvariants {
                           case coalesce(place.state, 'NONE')
                               -- It grants an allocation request, or was refused when it should.
                               when 'NONE' then is_ended and ordered.status <> 'TIMEOUT'
-                                  or exists (select from wish where order_id = ordered.id)
+                                  or exists (select from allocation_request where order_id = ordered.id)
                               when 'ADMITTED' then is_unpaid and ordered.status <> 'RESERVED'
                           or is_ended and has_units
                               when 'SOLD' then not is_unpaid and not is_ended

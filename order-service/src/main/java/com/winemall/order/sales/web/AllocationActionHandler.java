@@ -115,11 +115,11 @@ class AllocationActionHandler implements CustomerActionHandler {
     }
 
     @Override
-    public OwnRequest requestOf(Sale allocation, Caller caller) {
+    public OwnAllocationRequest requestOf(Sale allocation, Caller caller) {
         var own = holdings(allocation, caller.id());
         var share = own.shareOf(caller.id());
         var granted = own.last(caller.id(), it -> it.action() == AllocationLogEntry.Action.GRANTED);
-        return new OwnRequest(
+        return new OwnAllocationRequest(
                 share == null ? 0 : share.requested(),
                 granted.isEmpty()
                         ? null

@@ -10,7 +10,7 @@ import com.winemall.order.sales.GrantRequestHandler;
 import com.winemall.order.sales.GrantRequestHandler.Outcome;
 import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.sales.web.CustomerActionHandler.OwnRequest;
+import com.winemall.order.sales.web.CustomerActionHandler.OwnAllocationRequest;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.HolidayCache;
 import com.winemall.order.shop.OpeningGate;
@@ -22,8 +22,6 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -49,8 +47,7 @@ import org.springframework.web.bind.annotation.RestController;
 /// Lets customers request more units of a sale. Staff can list the requests of a release, and grant
 /// those that the release did not grant automatically.
 @RestController
-@RequestMapping("/api/events/{id}/wishes")
-@Tag(name = "Wish")
+@RequestMapping("/api/events/{id}/allocation-requests")
 class AllocationRequestController {
 
     private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(5);
@@ -98,7 +95,7 @@ class AllocationRequestController {
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/me")
-    OwnRequest mine(
+    OwnAllocationRequest mine(
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId) {
@@ -132,20 +129,20 @@ class AllocationRequestController {
         "409 EVENT_NOT_OPEN",
         "409 SHOP_CLOSED",
         "409 SHOP_NOT_OPEN",
-        "409 WISH_GRANTED",
+        "409 ALLOCATION_REQUEST_GRANTED",
         "409 WRONG_STATUS"
     })
     @PutMapping("/me")
-    OwnRequest wish(
+    OwnAllocationRequest save(
             Caller caller,
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
-            @Valid @RequestBody NewRequest body) {
+            @Valid @RequestBody NewAllocationRequest body) {
         opening.requireOpenFor(caller);
         holidays.requireOpen();
         var sale = SaleFinder.itemOf(known.offer(id), productId);
         actions.of(sale).request(sale, caller, body.quantity());
-        return OwnRequest.pending(body.quantity());
+        return OwnAllocationRequest.pending(body.quantity());
     }
 
     /// @param id the sale ID
@@ -160,7 +157,7 @@ class AllocationRequestController {
         "404 EVENT_NOT_FOUND",
         "409 EVENT_CLOSED",
         "409 EVENT_NOT_OPEN",
-        "409 WISH_GRANTED",
+        "409 ALLOCATION_REQUEST_GRANTED",
         "409 WRONG_STATUS"
     })
     @DeleteMapping("/me")
@@ -185,13 +182,13 @@ class AllocationRequestController {
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping
-    PageOf<RequestView> all(
+    PageOf<AllocationRequestView> all(
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid Paging paging) {
         var event = itemOfRelease(id, productId);
         var page = requests.page(event, paging.after(), paging.offset(), paging.size());
-        return PageOf.of(page, paging, () -> requests.count(event)).map(RequestView::of);
+        return PageOf.of(page, paging, () -> requests.count(event)).map(AllocationRequestView::of);
     }
 
     /// Waits a few seconds for the saga, so that the response shows whether stock was still
@@ -199,55 +196,55 @@ class AllocationRequestController {
     ///
     /// @param id the sale ID
     /// @param productId the product ID of a wine in the sale; defaults to the first wine
-    /// @param wishId the allocation request ID
+    /// @param allocationRequestId the allocation request ID
     @Operation(
             summary = "Grant an allocation request",
             description =
                     """
                     Places an order at the sale price, payable within `paymentWindow`.
-                    `WISH_GRANTED` includes the existing `orderId`. Fails with `EVENT_NOT_CLOSED`
+                    `ALLOCATION_REQUEST_GRANTED` includes the existing `orderId`. Fails with `EVENT_NOT_CLOSED`
                     until the sale has returned its units to stock.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
         "404 EVENT_NOT_FOUND",
-        "404 WISH_NOT_FOUND",
+        "404 ALLOCATION_REQUEST_NOT_FOUND",
         "409 CUSTOMER_OWES_PAYMENTS",
         "409 EVENT_NOT_CLOSED",
         "409 NOT_ENOUGH_STOCK",
         "409 SHOP_CLOSED",
-        "409 WISH_GRANTED",
+        "409 ALLOCATION_REQUEST_GRANTED",
         "409 WRONG_STATUS",
         "503 SELLING_STOPPED"
     })
-    @PostMapping("/{wishId}/grant")
-    RequestView grant(
+    @PostMapping("/{allocationRequestId}/grant")
+    AllocationRequestView grant(
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
-            @PathVariable UUID wishId,
-            @Valid @RequestBody NewRequest body) {
+            @PathVariable UUID allocationRequestId,
+            @Valid @RequestBody NewAllocationRequest body) {
         holidays.requireOpen();
         dataLossGate.requireSelling();
         var orderId = new OrderId(ids.next());
         try (var watch = watchers.watch(orderId)) {
             return switch (granting.handle(
-                    itemOfRelease(id, productId), wishId, body.quantity(), orderId)) {
+                    itemOfRelease(id, productId), allocationRequestId, body.quantity(), orderId)) {
                 case Outcome.Granted(var request, var order) -> {
                     if (watch.await(DECISION_TIMEOUT, order).status().isEnded()) {
                         throw new ProblemException(
                                 SaleProblem.NOT_ENOUGH_STOCK,
                                 "The units are sold, or kept for the backorders");
                     }
-                    yield RequestView.of(request);
+                    yield AllocationRequestView.of(request);
                 }
                 case Outcome.NotFound _ ->
                         throw new ProblemException(
-                                SaleProblem.WISH_NOT_FOUND,
+                                SaleProblem.ALLOCATION_REQUEST_NOT_FOUND,
                                 "The customer may have withdrawn the request or left");
                 case Outcome.GrantedBefore(var before) ->
                         throw new ProblemException(
-                                SaleProblem.WISH_GRANTED,
+                                SaleProblem.ALLOCATION_REQUEST_GRANTED,
                                 "The request has the order " + before,
                                 Map.of("orderId", before));
                 case Outcome.TooMany(var requested) ->
@@ -274,8 +271,7 @@ class AllocationRequestController {
     /// The quantity of an allocation request or grant.
     ///
     /// @param quantity the number of units to request or grant
-    @Schema(name = "NewWish")
-    record NewRequest(@NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)
+    record NewAllocationRequest(@NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)
             implements StrictBody {}
 
     /// An allocation request: a customer's request for additional units.
@@ -284,21 +280,20 @@ class AllocationRequestController {
     /// @param eventId the sale ID
     /// @param customerId the customer ID
     /// @param quantity the number of units requested
-    /// @param wishedAt when the request was made
+    /// @param requestedAt when the request was made
     /// @param granted the number of units granted, if any
     /// @param orderId the ID of the order placed for the request, if any
-    @Schema(name = "Wish")
-    record RequestView(
+    record AllocationRequestView(
             UUID id,
             SaleId eventId,
             CustomerId customerId,
             int quantity,
-            Instant wishedAt,
+            Instant requestedAt,
             @Nullable Integer granted,
             @Nullable OrderId orderId) {
 
-        static RequestView of(AllocationRequest it) {
-            return new RequestView(
+        static AllocationRequestView of(AllocationRequest it) {
+            return new AllocationRequestView(
                     it.id(),
                     it.eventId(),
                     it.customerId(),

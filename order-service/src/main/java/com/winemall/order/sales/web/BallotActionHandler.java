@@ -134,8 +134,8 @@ class BallotActionHandler implements CustomerActionHandler {
     }
 
     @Override
-    public OwnRequest requestOf(Sale ballot, Caller caller) {
-        return OwnRequest.NONE;
+    public OwnAllocationRequest requestOf(Sale ballot, Caller caller) {
+        return OwnAllocationRequest.NONE;
     }
 
     @Override

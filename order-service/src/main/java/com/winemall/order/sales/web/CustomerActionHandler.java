@@ -4,7 +4,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
-import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /// What a customer can ask of one sale. A release answers through its pool, an allocation through
@@ -21,7 +20,7 @@ interface CustomerActionHandler {
         throw ProblemException.invalid("productId", "must be absent for this kind of event");
     }
 
-    OwnRequest requestOf(Sale sale, Caller caller);
+    OwnAllocationRequest requestOf(Sale sale, Caller caller);
 
     void request(Sale sale, Caller caller, int quantity);
 
@@ -32,13 +31,12 @@ interface CustomerActionHandler {
     /// @param quantity the number of units requested; 0 if there is no request
     /// @param granted the number of units granted, if any
     /// @param orderId the ID of the most recent order placed for the request
-    @Schema(name = "OwnWish")
-    record OwnRequest(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {
+    record OwnAllocationRequest(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {
 
-        static final OwnRequest NONE = pending(0);
+        static final OwnAllocationRequest NONE = pending(0);
 
-        static OwnRequest pending(int quantity) {
-            return new OwnRequest(quantity, null, null);
+        static OwnAllocationRequest pending(int quantity) {
+            return new OwnAllocationRequest(quantity, null, null);
         }
     }
 }

@@ -81,11 +81,11 @@ class ReleaseActionHandler implements CustomerActionHandler {
     }
 
     @Override
-    public OwnRequest requestOf(Sale release, Caller caller) {
+    public OwnAllocationRequest requestOf(Sale release, Caller caller) {
         return requests.find(release.id(), caller.id())
                 .map(request ->
-                        new OwnRequest(request.quantity(), request.granted(), request.orderId()))
-                .orElse(OwnRequest.NONE);
+                        new OwnAllocationRequest(request.quantity(), request.granted(), request.orderId()))
+                .orElse(OwnAllocationRequest.NONE);
     }
 
     @Override
@@ -99,7 +99,7 @@ class ReleaseActionHandler implements CustomerActionHandler {
                 AllocationRequest.pending(
                         ids.next(), release.id(), caller.id(), quantity, clock.instant()))) {
             throw new ProblemException(
-                    SaleProblem.WISH_GRANTED, "An event has one request per customer");
+                    SaleProblem.ALLOCATION_REQUEST_GRANTED, "An event has one request per customer");
         }
     }
 
@@ -107,7 +107,7 @@ class ReleaseActionHandler implements CustomerActionHandler {
     public void withdrawRequest(Sale release, Caller caller) {
         requests.remove(release.id(), caller.id());
         if (requests.find(release.id(), caller.id()).isPresent()) {
-            throw new ProblemException(SaleProblem.WISH_GRANTED, "Cancel the order instead");
+            throw new ProblemException(SaleProblem.ALLOCATION_REQUEST_GRANTED, "Cancel the order instead");
         }
     }
 }

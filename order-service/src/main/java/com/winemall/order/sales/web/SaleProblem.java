@@ -39,8 +39,8 @@ public interface SaleProblem {
             new Problem("ENTRY_NOT_FOUND", 404, "You have not entered this event");
     Problem EVENT_NOT_CLOSED =
             new Problem("EVENT_NOT_CLOSED", 409, "The event has not returned its units yet");
-    Problem WISH_NOT_FOUND = new Problem("WISH_NOT_FOUND", 404, "Request not found");
-    Problem WISH_GRANTED = new Problem("WISH_GRANTED", 409, "The request has been granted");
+    Problem ALLOCATION_REQUEST_NOT_FOUND = new Problem("ALLOCATION_REQUEST_NOT_FOUND", 404, "Request not found");
+    Problem ALLOCATION_REQUEST_GRANTED = new Problem("ALLOCATION_REQUEST_GRANTED", 409, "The request has been granted");
     Problem CUSTOMER_OWES_PAYMENTS =
             new Problem("CUSTOMER_OWES_PAYMENTS", 409, "The customer has too many unpaid orders");
     Problem NOT_IN_QUEUE = new Problem("NOT_IN_QUEUE", 404, "You are not in the queue");

@@ -234,11 +234,11 @@ public final class AllocationDemo extends Demo {
                 "the last emails are sent",
                 "notified that no bottles were left",
                 15,
-                () -> received(some(285, 300), "WISH_NOT_GRANTED"));
+                () -> received(some(285, 300), "ALLOCATION_REQUEST_NOT_GRANTED"));
     }
 
     private void request(Customer customer) {
-        mall.put(event("/wishes/me"), customer.accessToken(), Map.of("quantity", 1)).expect(200);
+        mall.put(event("/allocation-requests/me"), customer.accessToken(), Map.of("quantity", 1)).expect(200);
     }
 
     private void buy(Customer customer, int bottles, Runnable ordered) {
@@ -256,7 +256,7 @@ public final class AllocationDemo extends Demo {
     private void payTheRequest(Customer customer) {
         payByCard(
                 customer,
-                get(event("/wishes/me"), customer.accessToken()).get("orderId").asString());
+                get(event("/allocation-requests/me"), customer.accessToken()).get("orderId").asString());
     }
 
     private static void atOnce(List<Customer> some, Consumer<Customer> action) {

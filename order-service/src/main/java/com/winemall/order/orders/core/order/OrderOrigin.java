@@ -34,8 +34,7 @@ public enum OrderOrigin {
     public String toString() {
         return switch (this) {
             case WAITLIST -> "QUEUE";
-            case ALLOCATION_REQUEST -> "WISH";
-            case CHECKOUT, STAFF, ADMISSION, SHARE, BALLOT -> name();
+            case CHECKOUT, STAFF, ADMISSION, SHARE, ALLOCATION_REQUEST, BALLOT -> name();
         };
     }
 

@@ -1,6 +1,5 @@
 package com.winemall.order.sales.core.allocation;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
@@ -45,22 +44,6 @@ public record AllocationLogEntry(
         GRANTED,
         /// An order that staff placed for a customer.
         GIVEN,
-        RETURNED;
-
-        private static final String REQUESTED_ON_THE_WIRE = "WISHED";
-
-        /// Reads what [#toString] writes.
-        ///
-        /// @throws IllegalArgumentException for any other text
-        public static Action of(String text) {
-            return text.equals(REQUESTED_ON_THE_WIRE) ? REQUESTED : valueOf(text);
-        }
-
-        /// Returns the name that the HTTP API and the table have. Use it instead of `name()`.
-        @JsonValue
-        @Override
-        public String toString() {
-            return this == REQUESTED ? REQUESTED_ON_THE_WIRE : name();
-        }
+        RETURNED
     }
 }

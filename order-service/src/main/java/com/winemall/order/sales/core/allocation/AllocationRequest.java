@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// A customer's request for more units than a release allows. In an allocation, such a request is
-/// part of the [Share]. The HTTP API and the tables call it a wish.
+/// part of the [Share].
 ///
 /// @param granted the units granted; null until the request is granted
 /// @param orderId the ID of the order for the granted units

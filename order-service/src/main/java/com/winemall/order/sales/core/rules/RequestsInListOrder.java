@@ -24,7 +24,7 @@ record RequestsInListOrder(LockedSale sale, AllocationRules list) implements Gra
                     && holdings.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
                 list.mails()
                         .tell(ticket ->
-                                new SaleNotice.RequestNotGranted(
+                                new SaleNotice.AllocationRequestNotGranted(
                                         sale.offer.first().id,
                                         customer,
                                         ticket,

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OrderOriginTest {
 
     @ParameterizedTest
-    @CsvSource({"WAITLIST, QUEUE", "ALLOCATION_REQUEST, WISH", "BALLOT, BALLOT"})
+    @CsvSource({"WAITLIST, QUEUE", "ALLOCATION_REQUEST, ALLOCATION_REQUEST", "BALLOT, BALLOT"})
     void an_origin_is_stored_under_the_name_that_version_1_0_0_reads(
             OrderOrigin origin, String stored) {
         assertThat(origin).hasToString(stored);

@@ -20,7 +20,7 @@ import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.AllocationEnding;
 import com.winemall.contracts.order.SaleNotice.AllocationOffered;
 import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
-import com.winemall.contracts.order.SaleNotice.RequestNotGranted;
+import com.winemall.contracts.order.SaleNotice.AllocationRequestNotGranted;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.order.Order;
@@ -415,7 +415,7 @@ class AllocationRulesTest {
         request(LEE, 1);
 
         assertThat(stored.ended().notices.getLast())
-                .isEqualTo(new RequestNotGranted(ID, LEE, 3, "Noon", NOON, StoredSale.TITLE));
+                .isEqualTo(new AllocationRequestNotGranted(ID, LEE, 3, "Noon", NOON, StoredSale.TITLE));
     }
 
     @Test
@@ -434,7 +434,7 @@ class AllocationRulesTest {
         stored.states.put(stored.orders.getFirst().id(), AllocationOrder.State.ENDED);
         assertThat(stored.tick().whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
         assertThat(stored.orders).hasSize(1);
-        assertThat(stored.notices).doesNotHaveAnyElementsOfTypes(RequestNotGranted.class);
+        assertThat(stored.notices).doesNotHaveAnyElementsOfTypes(AllocationRequestNotGranted.class);
     }
 
     @Test
