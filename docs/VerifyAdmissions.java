@@ -1,18 +1,18 @@
 import module java.base;
 
-/// Checks the log of an event's admissions line by line: that those who came first were admitted
+/// Checks the log of a sale's admissions line by line: that those who came first were admitted
 /// first, and that the lottery followed its secret. If there is a receipt, also checks that the
 /// shop has signed it, and that the log agrees with each of its claims.
 ///
-///     java VerifyAdmissions.java <event> <admissions> [<receipt> <receipt keys>] [<lottery hash>]
+///     java VerifyAdmissions.java <sale> <admissions> [<receipt> <receipt keys>] [<lottery hash>]
 ///
-/// The log and the keys are files, as they were downloaded. The hash is the one that the event
+/// The log and the keys are files, as they were downloaded. The hash is the one that the sale
 /// showed before its start. The receipt of a lot is checked against `lots.ndjson`, which has to be
 /// in the folder of the admissions.
 void main(String[] arguments) throws Exception {
-    var event = arguments[0];
+    var sale = arguments[0];
     var lines = Files.readAllLines(Path.of(arguments[1]));
-    checkHashes(event, lines);
+    checkHashes(sale, lines);
     var admissions = lines.subList(0, lines.size() - 1);
     var end = lines.getLast();
     require(field(end, "admitted").equals("" + admissions.size()), "lines are missing");
@@ -36,22 +36,22 @@ void main(String[] arguments) throws Exception {
             isSigned(receipt, Files.readString(Path.of(arguments[3]))),
             "the receipt is not signed");
     var claims = new String(decode(receipt[1]));
-    require(event.equals(field(claims, "pool")), "the receipt is of another event");
+    require(sale.equals(field(claims, "pool")), "the receipt is of another sale");
     require(lotteryHash.equals(field(claims, "lotteryHash")), "the receipt has another lottery");
     if (!field(claims, "drawAt").isEmpty()) {
         var lots = Files.readAllLines(Path.of(arguments[1]).resolveSibling("lots.ndjson"));
         IO.println(
                 admissions.size()
                         + " admitted; "
-                        + checkLot(event, claims, lots, admissions, secret));
+                        + checkLot(sale, claims, lots, admissions, secret));
         return;
     }
-    checkClaims(event, claims, admissions);
+    checkClaims(sale, claims, admissions);
     IO.println(admissions.size() + " admitted; the receipt is number " + field(claims, "number"));
 }
 
-void checkHashes(String event, List<String> lines) throws Exception {
-    var previous = sha256(event);
+void checkHashes(String sale, List<String> lines) throws Exception {
+    var previous = sha256(sale);
     for (int i = 0; i < lines.size(); i++) {
         require(
                 previous.equals(field(lines.get(i), "previous")),
@@ -92,7 +92,7 @@ void checkFollows(String above, String line, String name, String secret) throws 
             name + " came with the one above it, and has a lower lot");
 }
 
-void checkClaims(String event, String claims, List<String> admissions) throws Exception {
+void checkClaims(String sale, String claims, List<String> admissions) throws Exception {
     var mine = field(claims, "number");
     var line =
             admissions.stream()
@@ -101,7 +101,7 @@ void checkClaims(String event, String claims, List<String> admissions) throws Ex
                     .orElseThrow(
                             () -> new IllegalStateException("no admission has the number " + mine));
     require(
-            sha256(event + ":" + field(claims, "sub")).equals(field(line, "person")),
+            sha256(sale + ":" + field(claims, "sub")).equals(field(line, "person")),
             "another admission has the number " + mine);
     require(units(claims).equals(units(line)), "the receipt has other units");
     for (var time : List.of("arrivedAt", "admittedAt")) {
@@ -113,11 +113,11 @@ void checkClaims(String event, String claims, List<String> admissions) throws Ex
 ///
 /// @return what became of the lot
 String checkLot(
-        String event, String claims, List<String> log, List<String> admissions, String secret)
+        String sale, String claims, List<String> log, List<String> admissions, String secret)
         throws Exception {
-    checkHashes(event, log);
+    checkHashes(sale, log);
     require(field(log.getLast(), "lots").equals("" + (log.size() - 1)), "lots are missing");
-    var person = sha256(event + ":" + field(claims, "sub"));
+    var person = sha256(sale + ":" + field(claims, "sub"));
     var lots = having(log, "drawAt", field(claims, "drawAt"));
     var own = having(lots, "person", person);
     require(own.size() == 1, "the lot is not in the log");
@@ -134,9 +134,9 @@ String checkLot(
         better += isBetter(field(line, "person"), person, secret) ? 1 : 0;
     }
     if (!state.equals("DRAWN")) {
-        // An event can close in the middle of its draw, but the draw skips no lot.
+        // A sale can close in the middle of its draw, but the draw skips no lot.
         require(better == drawn.size(), "the lot was left out of its draw");
-        return "the event closed before the draw";
+        return "the sale closed before the draw";
     }
     if (having(admissions, "person", person).isEmpty()) {
         var missing = units(claims);

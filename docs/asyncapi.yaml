@@ -2870,7 +2870,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - message
           - at
         properties:
@@ -2882,7 +2882,7 @@ components:
             type: integer
             format: int64
             description: "the 1-based number of the cancelled wine, or 0 if the whole offer was cancelled"
-          eventName:
+          saleName:
             type: string
           message:
             type: string
@@ -2905,7 +2905,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 0
-            eventName: "12월 선착순"
+            saleName: "12월 선착순"
             message: Corked.
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
@@ -2913,7 +2913,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 0
-            eventName: "12월 선착순"
+            saleName: "12월 선착순"
             message: Corked.
             at: "2026-01-02T03:04:05.006007Z"
             wine:
@@ -2936,7 +2936,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - position
           - at
         properties:
@@ -2947,7 +2947,7 @@ components:
           ticket:
             type: integer
             format: int64
-          eventName:
+          saleName:
             type: string
           position:
             type: integer
@@ -2971,7 +2971,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 선착순"
+            saleName: "12월 선착순"
             position: 9
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
@@ -2979,7 +2979,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 선착순"
+            saleName: "12월 선착순"
             position: 9
             at: "2026-01-02T03:04:05.006007Z"
             wine:
@@ -3002,7 +3002,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - at
         properties:
           saleId:
@@ -3012,7 +3012,7 @@ components:
           ticket:
             type: integer
             format: int64
-          eventName:
+          saleName:
             type: string
           at:
             type: string
@@ -3032,14 +3032,14 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 선착순"
+            saleName: "12월 선착순"
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 선착순"
+            saleName: "12월 선착순"
             at: "2026-01-02T03:04:05.006007Z"
             wine:
               en: Château Margaux 2015
@@ -3061,7 +3061,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - shares
           - until
           - at
@@ -3073,7 +3073,7 @@ components:
           ticket:
             type: integer
             format: int64
-          eventName:
+          saleName:
             type: string
           shares:
             type: array
@@ -3106,7 +3106,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             shares:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 quantity: 3
@@ -3121,7 +3121,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             shares:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 quantity: 3
@@ -3133,7 +3133,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             shares:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 wine:
@@ -3148,7 +3148,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             shares:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 wine:
@@ -3176,7 +3176,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - shares
           - until
           - at
@@ -3188,7 +3188,7 @@ components:
           ticket:
             type: integer
             format: int64
-          eventName:
+          saleName:
             type: string
           shares:
             type: array
@@ -3217,7 +3217,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             shares:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 quantity: 3
@@ -3232,7 +3232,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             shares:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 quantity: 3
@@ -3244,7 +3244,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             shares:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 wine:
@@ -3271,7 +3271,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - at
         properties:
           saleId:
@@ -3281,7 +3281,7 @@ components:
           ticket:
             type: integer
             format: int64
-          eventName:
+          saleName:
             type: string
           at:
             type: string
@@ -3301,14 +3301,14 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
             wine:
               en: Château Margaux 2015
@@ -3330,7 +3330,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - items
           - listClosesAt
           - drawAt
@@ -3345,7 +3345,7 @@ components:
             type: integer
             format: int64
             description: "the value of `at` in microseconds since the Unix epoch, so that each change has a number of its own"
-          eventName:
+          saleName:
             type: string
           items:
             type: array
@@ -3377,7 +3377,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 7
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             items:
               - wine:
                   en: Château Margaux 2015
@@ -3406,7 +3406,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - at
         properties:
           saleId:
@@ -3417,7 +3417,7 @@ components:
             type: integer
             format: int64
             description: the value of `at` in microseconds since the Unix epoch
-          eventName:
+          saleName:
             type: string
           at:
             type: string
@@ -3435,7 +3435,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 8
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
     BallotListed:
       name: BallotListed
@@ -3454,7 +3454,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - listHash
           - drawAt
           - receipt
@@ -3468,7 +3468,7 @@ components:
             type: integer
             format: int64
             description: "the notice number; always 0, because each customer is notified once"
-          eventName:
+          saleName:
             type: string
           listHash:
             type: string
@@ -3495,7 +3495,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 0
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             listHash: c4
             drawAt: "2026-01-02T03:30:00Z"
             receipt: a.b.c
@@ -3517,7 +3517,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - until
           - excluded
           - at
@@ -3530,7 +3530,7 @@ components:
             type: integer
             format: int64
             description: "the notice number; always 0, because each customer is notified once"
-          eventName:
+          saleName:
             type: string
           until:
             type: string
@@ -3557,7 +3557,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 0
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             until: "2026-01-02T03:30:00Z"
             excluded: false
             at: "2026-01-02T03:04:05.006007Z"
@@ -3566,7 +3566,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 0
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             until: "2026-01-02T03:30:00Z"
             excluded: false
             at: "2026-01-02T03:04:05.006007Z"
@@ -3590,7 +3590,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - getsSome
           - until
           - at
@@ -3603,7 +3603,7 @@ components:
             type: integer
             format: int64
             description: "the number of the wine, from 1"
-          eventName:
+          saleName:
             type: string
           getsSome:
             type: boolean
@@ -3630,7 +3630,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 1
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             getsSome: false
             until: "2026-01-02T03:30:00Z"
             at: "2026-01-02T03:04:05.006007Z"
@@ -3639,7 +3639,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 1
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             getsSome: true
             until: "2026-01-02T03:30:00Z"
             at: "2026-01-02T03:04:05.006007Z"
@@ -3663,7 +3663,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - reason
           - until
           - at
@@ -3676,7 +3676,7 @@ components:
             type: integer
             format: int64
             description: the value of `at` in microseconds since the Unix epoch
-          eventName:
+          saleName:
             type: string
           reason:
             type: string
@@ -3701,7 +3701,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 1767323045006007
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             reason: Same card
             until: "2026-01-02T03:30:00Z"
             at: "2026-01-02T03:04:05.006007Z"
@@ -3722,7 +3722,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - at
         properties:
           saleId:
@@ -3733,7 +3733,7 @@ components:
             type: integer
             format: int64
             description: the value of `at` in microseconds since the Unix epoch
-          eventName:
+          saleName:
             type: string
           at:
             type: string
@@ -3751,7 +3751,7 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 1767323045006007
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
     AllocationRequestNotGranted:
       name: AllocationRequestNotGranted
@@ -3770,7 +3770,7 @@ components:
           - saleId
           - customerId
           - ticket
-          - eventName
+          - saleName
           - at
         properties:
           saleId:
@@ -3780,7 +3780,7 @@ components:
           ticket:
             type: integer
             format: int64
-          eventName:
+          saleName:
             type: string
           at:
             type: string
@@ -3800,14 +3800,14 @@ components:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
             ticket: 61
-            eventName: "12월 배정"
+            saleName: "12월 배정"
             at: "2026-01-02T03:04:05.006007Z"
             wine:
               en: Château Margaux 2015

@@ -268,7 +268,7 @@ paths:
   /api/allocations:
     get:
       description: |-
-        Returns all allocations. `GET /api/events` does not include them.
+        Returns all allocations. `GET /api/sales` does not include them.
 
         **Roles:** `ADMIN`.
       operationId: allocationList
@@ -327,7 +327,7 @@ paths:
   /api/allocations/me:
     get:
       description: |-
-        Returns the allocations offered to the caller, newest first, including ended ones. `items` lists the wines offered so far. Order a share with `POST /api/events/{id}/entries`.
+        Returns the allocations offered to the caller, newest first, including ended ones. `items` lists the wines offered so far. Order a share with `POST /api/sales/{id}/entries`.
 
         **Roles:** `CUSTOMER`.
 
@@ -358,7 +358,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: allocationOne
       parameters:
       - description: The allocation ID.
@@ -381,7 +381,7 @@ paths:
       tags:
       - Allocation
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
   /api/allocations/{id}/leftover:
@@ -391,7 +391,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: allocationChoose
       parameters:
       - description: The allocation ID.
@@ -429,7 +429,7 @@ paths:
       tags:
       - Allocation
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
@@ -440,7 +440,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: storyOfAllocation
       parameters:
       - description: The allocation ID.
@@ -455,7 +455,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventStory"
+                $ref: "#/components/schemas/SaleStory"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -463,7 +463,7 @@ paths:
       tags:
       - Story
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
   /api/announcements:
@@ -527,7 +527,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Creates a draft for either an `eventId` or up to 6 `productIds`. The subject (up to 100 characters) and message (up to 2,000) are required in at least one language. Without `groupId`, it targets all customers. Only customers with marketing consent at send time receive it.
+        Creates a draft for either an `saleId` or up to 6 `productIds`. The subject (up to 100 characters) and message (up to 2,000) are required in at least one language. Without `groupId`, it targets all customers. Only customers with marketing consent at send time receive it.
 
         On all announcement endpoints, `NOTHING_TO_ANNOUNCE` means that the sale is unknown, ended or sold out, or that none of the products can be ordered from the catalogue. Returns 503 if the service that owns the sale or products is unavailable.
 
@@ -3004,13 +3004,13 @@ paths:
       x-roles:
       - SUPPORT
       - ADMIN
-  /api/customers/{id}/events:
+  /api/customers/{id}/participations:
     get:
       description: |-
         Returns the customer's last 20 sales, including allocations, and the shop's last three sales. `result` is a rejection reason, `WAITING`, `LEFT` or `NOT_SERVED`, or for a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. Quantities are summed across a sale's wines. Each rejection is listed once, and retained for 30 days after the sale.
 
         **Roles:** `SUPPORT`, `ADMIN`.
-      operationId: customerEvents
+      operationId: customerParticipations
       parameters:
       - description: The customer ID.
         in: path
@@ -3766,15 +3766,15 @@ paths:
       - 404 DISCOUNT_CODE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events:
+  /api/sales:
     get:
       description: |-
-        Returns releases and ballots, most recently created first. Allocations are not included. See `GET /api/events/{id}` for details of the fields.
+        Returns releases and ballots, most recently created first. Allocations are not included. See `GET /api/sales/{id}` for details of the fields.
 
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
-      operationId: eventList
+      operationId: saleList
       parameters:
       - description: "The zero-based page number, counted from `after` if given; defaults\
           \ to 0."
@@ -3825,14 +3825,14 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageOfEventView"
+                $ref: "#/components/schemas/PageOfSaleView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       security: []
       summary: List sales
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
     post:
@@ -3841,7 +3841,7 @@ paths:
 
         - `tiers` open in sequence. Each targets a grade or group, and the last is open to all customers. A tier whose group does not exist admits no one. A tier can sell `quantity` units before the next opens.
         - `paymentWindow` applies to waitlist and allocation request orders. It is an ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00.
-        - `story` has the same format as in `PUT /api/events/{id}/story`.
+        - `story` has the same format as in `PUT /api/sales/{id}/story`.
         - `waysToPay` restricts the shop's payment methods, unless that would leave a customer with none.
         - `safeguards` protect against bots. `lotteryWindow` ranges from `PT1S` (the default) to `PT10M`. `confirmedBefore` admits accounts whose email address was confirmed or imported before that time. `boughtBefore: true` admits customers who paid for an order before the sale was created, unless that money was returned in full. If both are set, either is sufficient. `reviewed: true` puts related orders on a `REVIEW` hold.
 
@@ -3854,7 +3854,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
-      operationId: eventCreate
+      operationId: saleCreate
       parameters:
       - description: A unique key that makes the request safe to retry.
         in: header
@@ -3875,26 +3875,26 @@ paths:
               startsAt: 2027-03-05T01:00:00Z
               endsAt: 2027-03-06T01:00:00Z
             schema:
-              $ref: "#/components/schemas/NewEvent"
+              $ref: "#/components/schemas/NewSale"
         required: true
       responses:
         "201":
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventView"
+                $ref: "#/components/schemas/SaleView"
           description: Created
         default:
           $ref: "#/components/responses/Problem"
       summary: Create a sale
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 409 REQUEST_IN_PROGRESS
       - 422 IDEMPOTENCY_KEY_REUSED
       x-roles:
       - ADMIN
-  /api/events/receipt-keys:
+  /api/sales/receipt-keys:
     get:
       description: |-
         Returns the public keys for entry receipts as a JWK set.
@@ -3902,7 +3902,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
-      operationId: eventReportReceiptKeys
+      operationId: releaseReportReceiptKeys
       responses:
         "200":
           content:
@@ -3916,22 +3916,22 @@ paths:
       security: []
       summary: List receipt verification keys
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-  /api/events/{id}:
+  /api/sales/{id}:
     delete:
       description: |-
         Closes and hides a sale that has had no participants, and returns its units to stock. An allocation's open offers are withdrawn by email.
 
-        - `EVENT_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an allocation order.
+        - `SALE_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an allocation order.
         - `SALE_IS_TARGET_RELEASE`: the sale is the target of an allocation's `leftover`.
-        - `EVENT_STILL_OPEN`: applies from when the sale's units are allotted (at the earliest 5 s before its start) until shortly after it closes.
+        - `SALE_STILL_OPEN`: applies from when the sale's units are allotted (at the earliest 5 s before its start) until shortly after it closes.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_HAS_CUSTOMERS`, `SALE_IS_TARGET_RELEASE`, `EVENT_STILL_OPEN`.
-      operationId: eventDelete
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `SALE_HAS_CUSTOMERS`, `SALE_IS_TARGET_RELEASE`, `SALE_STILL_OPEN`.
+      operationId: saleDelete
       parameters:
       - description: The sale ID.
         in: path
@@ -3947,13 +3947,13 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Delete a sale
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
-      - 409 EVENT_HAS_CUSTOMERS
+      - 404 SALE_NOT_FOUND
+      - 409 SALE_HAS_CUSTOMERS
       - 409 SALE_IS_TARGET_RELEASE
-      - 409 EVENT_STILL_OPEN
+      - 409 SALE_STILL_OPEN
       x-roles:
       - ADMIN
     get:
@@ -3966,8 +3966,8 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
-      operationId: eventOne
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+      operationId: saleOne
       parameters:
       - description: The sale ID.
         in: path
@@ -3981,22 +3981,22 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventView"
+                $ref: "#/components/schemas/SaleView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       security: []
       summary: Retrieve a sale
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
     patch:
       description: |-
         All fields can be updated until 5 s before the start, or before the lottery opens if its window is longer than the default. After that, only `endsAt`, `paymentWindow`, `waysToPay` and `quantity` can change. Added units go to the waitlist first, and removed units return to stock. Send `null` to clear `price`, `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `waysToPay`. `ballot` is replaced as a whole.
 
-        - `WRONG_STATUS`: includes `eventStatus`.
+        - `WRONG_STATUS`: includes `saleStatus`.
         - `NOT_ENOUGH_STOCK`: `available` is the maximum quantity. Increasing `quantity` can also time out with 503 after 2 s; retry the request.
         - `UNITS_PROMISED`: `promised` is the minimum quantity.
         - `TERMS_PROMISED`: `term` identifies the field. Once a ballot has an entry, or while customers await a release's draw or are on its waitlist, an update cannot shorten `paymentWindow`, bring `endsAt` forward, remove a payment method from any customer, or reduce `quantity`.
@@ -4007,8 +4007,8 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `SALE_IS_TARGET_RELEASE`, `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
-      operationId: eventChange
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `SALE_IS_TARGET_RELEASE`, `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
+      operationId: saleChange
       parameters:
       - description: The sale ID.
         in: path
@@ -4030,23 +4030,23 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/EventChange"
+              $ref: "#/components/schemas/SalePatch"
         required: true
       responses:
         "200":
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventView"
+                $ref: "#/components/schemas/SaleView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Update a sale
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 SALE_IS_TARGET_RELEASE
       - 409 NOT_ENOUGH_STOCK
       - 409 OVER_ALLOCATED
@@ -4055,15 +4055,15 @@ paths:
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/events/{id}/admissions:
+  /api/sales/{id}/admissions:
     get:
       description: |-
         Returns all admissions in order, as a tamper-evident hash chain. Fails with `WRONG_STATUS` until the release is closed or the ballot's result is published. Ballot responses include an `ETag`. See `docs/admission-log.md` for the format.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: eventReportAdmissions
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: releaseReportAdmissions
       parameters:
       - description: The sale ID.
         in: path
@@ -4085,19 +4085,19 @@ paths:
       security: []
       summary: Download the admission log
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
-  /api/events/{id}/allocations:
+  /api/sales/{id}/allocations:
     get:
       description: |-
         For a multi-wine allocation, each row includes `items`, and `productId` selects the wine for the top-level fields. The CSV export repeats its columns for each additional wine (`quantity2`, `taken2` and so on), and can be imported again. Returns 503 if user-service is unavailable.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: listDownload
       parameters:
       - description: The sale ID.
@@ -4132,7 +4132,7 @@ paths:
       tags:
       - List
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
     put:
@@ -4147,7 +4147,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `OVER_ALLOCATED`, `WRONG_STATUS`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `WRONG_STATUS`.
       operationId: listReplace
       parameters:
       - description: The sale ID.
@@ -4206,19 +4206,19 @@ paths:
       - List
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 OVER_ALLOCATED
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/events/{id}/allocations/columns:
+  /api/sales/{id}/allocations/columns:
     post:
       description: |-
         Returns the column mapping for a file without importing it.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`.
       operationId: listColumns
       parameters:
       - description: The sale ID.
@@ -4270,17 +4270,17 @@ paths:
       - List
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/allocations/grants:
+  /api/sales/{id}/allocations/grants:
     post:
       description: |-
         Places an order from the units not assigned to any share or order. Fails with `ADULT_CHECK_REQUIRED` if the customer has not passed age verification.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: listGive
       parameters:
       - description: The sale ID.
@@ -4327,7 +4327,7 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 OVER_ALLOCATED
       - 409 REQUEST_IN_PROGRESS
       - 409 SHOP_CLOSED
@@ -4336,14 +4336,14 @@ paths:
       - 503 SELLING_STOPPED
       x-roles:
       - ADMIN
-  /api/events/{id}/allocations/log:
+  /api/sales/{id}/allocations/log:
     get:
       description: |-
         Returns the log for one wine in the allocation, newest first.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: listLog
       parameters:
       - description: The sale ID.
@@ -4412,17 +4412,17 @@ paths:
       tags:
       - List
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/allocations/preview:
+  /api/sales/{id}/allocations/preview:
     post:
       description: |-
-        Takes the same file as `PUT /api/events/{id}/allocations`, and returns each row's customer or `fault`, plus `quantities` for multiple wines. The list is not saved, but the column mapping is remembered.
+        Takes the same file as `PUT /api/sales/{id}/allocations`, and returns each row's customer or `fault`, plus `quantities` for multiple wines. The list is not saved, but the column mapping is remembered.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`.
       operationId: listPreview
       parameters:
       - description: The sale ID.
@@ -4474,17 +4474,17 @@ paths:
       - List
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/allocations/suggestion:
+  /api/sales/{id}/allocations/suggestion:
     get:
       description: |-
         Distributes the units in proportion to each customer's recent spending, net of refunds and chargebacks, using the Sainte-Laguë method. Nothing is saved. For multiple wines, each row includes `quantities`, and `productId` selects the wine for the top-level fields.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: listSuggest
       parameters:
       - description: The sale ID.
@@ -4536,18 +4536,18 @@ paths:
       tags:
       - List
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/audit:
+  /api/sales/{id}/audit:
     get:
       description: |-
         Returns one wine's unit counts from Redis and from the database, and the `drift` between them.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: eventReportAudit
+        **Problem codes:** 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: releaseReportAudit
       parameters:
       - description: The sale ID.
         in: path
@@ -4576,20 +4576,20 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Audit a release's stock
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/events/{id}/cancellation:
+  /api/sales/{id}/cancellation:
     get:
       description: |-
-        Returns the cancellation's progress, or `EVENT_NOT_FOUND` if the sale was not cancelled.
+        Returns the cancellation's progress, or `SALE_NOT_FOUND` if the sale was not cancelled.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: saleCancellationProgress
       parameters:
       - description: The sale ID.
@@ -4621,7 +4621,7 @@ paths:
       tags:
       - SaleCancellation
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
     post:
@@ -4632,7 +4632,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: saleCancellationCreate
       parameters:
       - description: The sale ID.
@@ -4671,11 +4671,11 @@ paths:
       - SaleCancellation
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/events/{id}/close:
+  /api/sales/{id}/close:
     post:
       description: |-
         Closes the sale, or ends an allocation's ordering period. The request is idempotent.
@@ -4684,8 +4684,8 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `TERMS_PROMISED`, `WRONG_STATUS`.
-      operationId: eventClose
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `TERMS_PROMISED`, `WRONG_STATUS`.
+      operationId: saleClose
       parameters:
       - description: The sale ID.
         in: path
@@ -4699,29 +4699,29 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventView"
+                $ref: "#/components/schemas/SaleView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Close a sale
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 TERMS_PROMISED
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/events/{id}/entries:
+  /api/sales/{id}/entries:
     get:
       description: |-
         Returns entry outcomes, newest first. Repeated rejections are listed once. Entries are retained for 30 days after the sale.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
-      operationId: eventReportEntries
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: releaseReportEntries
       parameters:
       - description: The sale ID.
         in: path
@@ -4744,8 +4744,8 @@ paths:
           - SOLD_OUT
           - ALREADY_ENTERED
           - INELIGIBLE
-          - EVENT_NOT_OPEN
-          - EVENT_CLOSED
+          - SALE_NOT_OPEN
+          - SALE_CLOSED
       - description: "The zero-based page number, counted from `after` if given; defaults\
           \ to 0."
         in: query
@@ -4794,9 +4794,9 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: List a release's entries
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
     post:
@@ -4814,7 +4814,7 @@ paths:
         - `INVALID_TICKET`: the ticket is forged, used up or issued to another customer.
         - `INELIGIBLE`: the customer can never enter this sale.
         - `CONFLICT_OF_INTEREST`: the caller is a staff member, and the sale is a ballot or a release that they made decisions about.
-        - `EVENT_NOT_OPEN`: the sale is paused, or has not reached this customer's `startsAt`, which the error includes.
+        - `SALE_NOT_OPEN`: the sale is paused, or has not reached this customer's `startsAt`, which the error includes.
         - `ALREADY_ENTERED`: includes the `orderId` of the customer's unpaid order, or of the last paid order if another entry would exceed `perCustomer`.
         - `IDEMPOTENCY_KEY_REUSED`: the key was used with a different `quantity` or `acceptsFewer`.
         - `SERVICE_UNAVAILABLE`: Redis is unavailable, or the customer's previous request is still in progress.
@@ -4823,13 +4823,13 @@ paths:
 
         **Minimum order.** `BELOW_MINIMUM` includes the `minimumBottles` that currently applies to the customer: the sale's minimum or, if lower, all that the customer has bought and could still get. Other customers' unpaid orders do not lower it, because their bottles may be released. Only bottles that the entry would get immediately count towards it. Draw entries are checked on submission, and waitlist places have no minimum.
 
-        **Ballots** return 202 `IN_LOTTERY`. The entry replaces the customer's previous one, and a receipt is emailed unless nothing changed. `EVENT_NOT_OPEN` also applies to a wine awaiting stock. `EVENT_CLOSED` applies after `entriesUntil` and to a cancelled wine.
+        **Ballots** return 202 `IN_LOTTERY`. The entry replaces the customer's previous one, and a receipt is emailed unless nothing changed. `SALE_NOT_OPEN` also applies to a wine awaiting stock. `SALE_CLOSED` applies after `entriesUntil` and to a cancelled wine.
 
         **Allocations** return 201 `ADMITTED` with one order for all requested units, or fail; `acceptsFewer` is ignored. Units released by an earlier order can be ordered again. The request fails with 400 if a wine is not on offer or the quantity exceeds the remaining share, `INELIGIBLE` without a share, and `ALREADY_ENTERED` if an order is unpaid or the share is used up. `minimumBottles` is capped at the sum of the customer's shares, and applies to every order.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 400 `INVALID_TICKET`; 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`; 409 `ALREADY_ENTERED`, `BELOW_MINIMUM`, `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `SOLD_OUT`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 400 `INVALID_TICKET`; 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`; 409 `ALREADY_ENTERED`, `BELOW_MINIMUM`, `SALE_CLOSED`, `SALE_NOT_OPEN`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `SOLD_OUT`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: entryEnter
       parameters:
       - description: The sale ID.
@@ -4894,11 +4894,11 @@ paths:
       - 403 CONFLICT_OF_INTEREST
       - 403 EMAIL_NOT_CONFIRMED
       - 403 INELIGIBLE
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 ALREADY_ENTERED
       - 409 BELOW_MINIMUM
-      - 409 EVENT_CLOSED
-      - 409 EVENT_NOT_OPEN
+      - 409 SALE_CLOSED
+      - 409 SALE_NOT_OPEN
       - 409 REQUEST_IN_PROGRESS
       - 409 SHOP_CLOSED
       - 409 SHOP_NOT_OPEN
@@ -4908,14 +4908,14 @@ paths:
       - 503 SELLING_STOPPED
       x-roles:
       - CUSTOMER
-  /api/events/{id}/entries/me:
+  /api/sales/{id}/entries/me:
     delete:
       description: |-
         Leaves the sale's waitlist, waiting room or lottery. A ballot entry can be withdrawn until `entriesUntil`, and the withdrawal is confirmed by email. For an allocation, this declines the offer: the customer gets no reminder, but keeps the share until the allocation ends.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`, `NOT_IN_QUEUE`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`, `NOT_IN_QUEUE`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`.
       operationId: entryLeave
       parameters:
       - description: The sale ID.
@@ -4945,10 +4945,10 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 403 INELIGIBLE
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 404 NOT_IN_QUEUE
-      - 409 EVENT_CLOSED
-      - 409 EVENT_NOT_OPEN
+      - 409 SALE_CLOSED
+      - 409 SALE_NOT_OPEN
       x-roles:
       - CUSTOMER
     get:
@@ -4959,7 +4959,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`.
       operationId: entryMine
       parameters:
       - description: The sale ID.
@@ -4993,18 +4993,18 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 ENTRY_NOT_FOUND
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - CUSTOMER
-  /api/events/{id}/exclusions/{customerId}:
+  /api/sales/{id}/exclusions/{customerId}:
     delete:
       description: |-
         Removes the exclusion and notifies the customer. Fails with `WRONG_STATUS` from `listClosesAt`.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: eventReadmit
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: saleReadmit
       parameters:
       - description: The sale ID.
         in: path
@@ -5027,11 +5027,11 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Restore an excluded ballot entry
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
       - 404 ENTRY_NOT_FOUND
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
       x-roles:
       - SUPPORT
@@ -5042,8 +5042,8 @@ paths:
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: eventExclude
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: saleExclude
       parameters:
       - description: The sale ID.
         in: path
@@ -5072,24 +5072,24 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Exclude a ballot entry
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
       - 404 ENTRY_NOT_FOUND
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
       x-roles:
       - SUPPORT
       - ADMIN
-  /api/events/{id}/holders:
+  /api/sales/{id}/holders:
     get:
       description: |-
         Returns the customers with reserved, unpaid units of one wine, sorted by admission `number`.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
-      operationId: eventReportHolders
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: releaseReportHolders
       parameters:
       - description: The sale ID.
         in: path
@@ -5155,20 +5155,20 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: List a release's unpaid reservations
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/lots:
+  /api/sales/{id}/lots:
     get:
       description: |-
         Returns all lots (draw entries) in draw order, as a hash chain. Fails with `WRONG_STATUS` until the release is closed or the ballot's entry list is published. Ballot responses include an `ETag`. See `docs/admission-log.md` for the format.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: eventReportLots
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: releaseReportLots
       parameters:
       - description: The sale ID.
         in: path
@@ -5190,20 +5190,20 @@ paths:
       security: []
       summary: Download the draw entry log
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
-  /api/events/{id}/lots/me:
+  /api/sales/{id}/lots/me:
     get:
       description: |-
         Returns the signed receipt for the caller's latest draw entry, even after the draw. See `docs/admission-log.md` for the format.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`.
-      operationId: eventReportLotReceipt
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`.
+      operationId: releaseReportLotReceipt
       parameters:
       - description: The sale ID.
         in: path
@@ -5223,25 +5223,25 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Retrieve your draw receipt
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 ENTRY_NOT_FOUND
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - CUSTOMER
-  /api/events/{id}/open:
+  /api/sales/{id}/open:
     post:
       description: |-
         Opens the sale immediately; an allocation sends its offers. The request is idempotent. Returns 503 if product-service does not respond within 8 s; the sale then opens when it does.
 
         - `NOT_ENOUGH_STOCK` (with `available`): none of the wines could open.
-        - `WRONG_STATUS` (with `eventStatus`): also returned while a lottery with an extended window is open.
+        - `WRONG_STATUS` (with `saleStatus`): also returned while a lottery with an extended window is open.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `WRONG_STATUS`.
-      operationId: eventOpen
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `WRONG_STATUS`.
+      operationId: saleOpen
       parameters:
       - description: The sale ID.
         in: path
@@ -5255,29 +5255,29 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventView"
+                $ref: "#/components/schemas/SaleView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Open a sale
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 NOT_ENOUGH_STOCK
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/events/{id}/outcomes:
+  /api/sales/{id}/outcomes:
     get:
       description: |-
         Accounts for every bottle in the ballot. The log grows as orders change, and the response includes an `ETag`. Fails with `WRONG_STATUS` until the result is published. Returns 404 for other sale types. See `docs/admission-log.md` for the format.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: eventReportOutcomes
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: releaseReportOutcomes
       parameters:
       - description: The sale ID.
         in: path
@@ -5299,20 +5299,20 @@ paths:
       security: []
       summary: Download a ballot's outcome log
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
-  /api/events/{id}/pause:
+  /api/sales/{id}/pause:
     post:
       description: |-
         Suspends admissions to an open release. The request is idempotent.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: eventPause
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: salePause
       parameters:
       - description: The sale ID.
         in: path
@@ -5326,27 +5326,27 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventView"
+                $ref: "#/components/schemas/SaleView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Pause a release
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/events/{id}/related-entries:
+  /api/sales/{id}/related-entries:
     get:
       description: |-
         Returns entries that share a `MAILBOX`, entries whose customers' orders share a `PHONE`, `ADDRESS` or `CARD`, and all excluded entries. Groups are sorted largest first and can span pages. Each request compares all entries, so do not poll this endpoint. Returns 404 if the sale is not a ballot, and 503 if user-service is unavailable.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: relatedEntryList
       parameters:
       - description: The sale ID.
@@ -5406,11 +5406,11 @@ paths:
       tags:
       - RelatedEntry
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - SUPPORT
       - ADMIN
-  /api/events/{id}/reminder:
+  /api/sales/{id}/reminder:
     delete:
       description: |-
         Succeeds even if no reminder exists.
@@ -5445,7 +5445,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `RELEASE_NOT_PLANNED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `RELEASE_NOT_PLANNED`.
       operationId: releaseReminderRequest
       parameters:
       - description: The release ID.
@@ -5465,19 +5465,19 @@ paths:
       - ReleaseReminder
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 RELEASE_NOT_PLANNED
       x-roles:
       - CUSTOMER
-  /api/events/{id}/resume:
+  /api/sales/{id}/resume:
     post:
       description: |-
         Resumes admissions to an open release that was paused. The request is idempotent.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: eventResume
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: saleResume
       parameters:
       - description: The sale ID.
         in: path
@@ -5491,27 +5491,27 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventView"
+                $ref: "#/components/schemas/SaleView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Resume a release
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/events/{id}/reviews:
+  /api/sales/{id}/reviews:
     get:
       description: |-
         Returns groups of paid orders from different customers that share a `MAILBOX`, `PHONE`, `ADDRESS` or `CARD`. Groups with an order on hold come first. Returns 503 if user-service is unavailable.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: reviewGroups
       parameters:
       - description: The sale ID.
@@ -5536,19 +5536,19 @@ paths:
       tags:
       - Review
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - SUPPORT
       - ADMIN
-  /api/events/{id}/statistics:
+  /api/sales/{id}/statistics:
     get:
       description: |-
         Returns the totals for `requests`, `admitted`, `soldOut`, `duplicates`, `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled`. Each `series` element covers one second and omits zero counts. After the sale ends, `series` retains only the last 90 days.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
-      operationId: eventReportStatistics
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+      operationId: releaseReportStatistics
       parameters:
       - description: The sale ID.
         in: path
@@ -5569,18 +5569,18 @@ paths:
       security: []
       summary: Retrieve release statistics
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-      - 404 EVENT_NOT_FOUND
-  /api/events/{id}/story:
+      - 404 SALE_NOT_FOUND
+  /api/sales/{id}/story:
     get:
       description: |-
-        Returns the `text` and `picture` of a release or ballot, if set. The image is served at `/api/shop/pictures/{name}`. Fails with `EVENT_NOT_FOUND` for an allocation, whose story is private to listed customers; see `GET /api/allocations/me`.
+        Returns the `text` and `picture` of a release or ballot, if set. The image is served at `/api/shop/pictures/{name}`. Fails with `SALE_NOT_FOUND` for an allocation, whose story is private to listed customers; see `GET /api/allocations/me`.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
       operationId: storyOfRelease
       parameters:
       - description: The sale ID.
@@ -5595,7 +5595,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventStory"
+                $ref: "#/components/schemas/SaleStory"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -5605,14 +5605,14 @@ paths:
       - Story
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
     put:
       description: |-
         Allowed at any time for releases, ballots and allocations. `text` is limited to 2,000 characters per language. Omitted fields are cleared.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: storyReplace
       parameters:
       - description: The sale ID.
@@ -5633,7 +5633,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventStory"
+                $ref: "#/components/schemas/SaleStory"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -5641,18 +5641,18 @@ paths:
       tags:
       - Story
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/winners:
+  /api/sales/{id}/winners:
     get:
       description: |-
         Returns the entries that received an order in or after the draw, sorted by wine and draw position.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
-      operationId: eventReportWinners
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: releaseReportWinners
       parameters:
       - description: The sale ID.
         in: path
@@ -5709,19 +5709,19 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: List a ballot's winners
       tags:
-      - EventReport
+      - ReleaseReport
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/allocation-requests:
+  /api/sales/{id}/allocation-requests:
     get:
       description: |-
         Returns the requests for one wine in a sale, starting with the oldest open request.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
       operationId: allocationRequestAll
       parameters:
       - description: The sale ID.
@@ -5790,17 +5790,17 @@ paths:
       tags:
       - AllocationRequest
       x-problem-codes:
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/events/{id}/allocation-requests/me:
+  /api/sales/{id}/allocation-requests/me:
     delete:
       description: |-
         A granted request cannot be withdrawn.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
       operationId: allocationRequestWithdraw
       parameters:
       - description: The sale ID.
@@ -5830,9 +5830,9 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 403 INELIGIBLE
-      - 404 EVENT_NOT_FOUND
-      - 409 EVENT_CLOSED
-      - 409 EVENT_NOT_OPEN
+      - 404 SALE_NOT_FOUND
+      - 409 SALE_CLOSED
+      - 409 SALE_NOT_OPEN
       - 409 ALLOCATION_REQUEST_GRANTED
       - 409 WRONG_STATUS
       x-roles:
@@ -5843,7 +5843,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
       operationId: allocationRequestMine
       parameters:
       - description: The sale ID.
@@ -5876,7 +5876,7 @@ paths:
       - AllocationRequest
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       x-roles:
       - CUSTOMER
     put:
@@ -5887,7 +5887,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
       operationId: allocationRequestSave
       parameters:
       - description: The sale ID.
@@ -5929,23 +5929,23 @@ paths:
       - 403 EMAIL_NOT_CONFIRMED
       - 403 INELIGIBLE
       - 404 ENTRY_NOT_FOUND
-      - 404 EVENT_NOT_FOUND
-      - 409 EVENT_CLOSED
-      - 409 EVENT_NOT_OPEN
+      - 404 SALE_NOT_FOUND
+      - 409 SALE_CLOSED
+      - 409 SALE_NOT_OPEN
       - 409 SHOP_CLOSED
       - 409 SHOP_NOT_OPEN
       - 409 ALLOCATION_REQUEST_GRANTED
       - 409 WRONG_STATUS
       x-roles:
       - CUSTOMER
-  /api/events/{id}/allocation-requests/{allocationRequestId}/grant:
+  /api/sales/{id}/allocation-requests/{allocationRequestId}/grant:
     post:
       description: |-
-        Places an order at the sale price, payable within `paymentWindow`. `ALLOCATION_REQUEST_GRANTED` includes the existing `orderId`. Fails with `EVENT_NOT_CLOSED` until the sale has returned its units to stock.
+        Places an order at the sale price, payable within `paymentWindow`. `ALLOCATION_REQUEST_GRANTED` includes the existing `orderId`. Fails with `SALE_NOT_CLOSED` until the sale has returned its units to stock.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`, `ALLOCATION_REQUEST_NOT_FOUND`; 409 `CUSTOMER_OWES_PAYMENTS`, `EVENT_NOT_CLOSED`, `NOT_ENOUGH_STOCK`, `SHOP_CLOSED`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`, `ALLOCATION_REQUEST_NOT_FOUND`; 409 `CUSTOMER_OWES_PAYMENTS`, `SALE_NOT_CLOSED`, `NOT_ENOUGH_STOCK`, `SHOP_CLOSED`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
       operationId: allocationRequestGrant
       parameters:
       - description: The sale ID.
@@ -5991,10 +5991,10 @@ paths:
       - AllocationRequest
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 404 ALLOCATION_REQUEST_NOT_FOUND
       - 409 CUSTOMER_OWES_PAYMENTS
-      - 409 EVENT_NOT_CLOSED
+      - 409 SALE_NOT_CLOSED
       - 409 NOT_ENOUGH_STOCK
       - 409 SHOP_CLOSED
       - 409 ALLOCATION_REQUEST_GRANTED
@@ -6002,15 +6002,15 @@ paths:
       - 503 SELLING_STOPPED
       x-roles:
       - ADMIN
-  /api/events/{id}/write-offs:
+  /api/sales/{id}/write-offs:
     post:
       description: |-
         Removes broken or lost units from the sale. They are deducted from stock shortly afterwards, and cannot be sold in between. `UNITS_PROMISED` includes `promised`. Fails with `WRONG_STATUS` if the sale is only scheduled, is acquiring more units or has ended. Allocations allow write-offs until their leftover units are transferred.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`, `UNITS_PROMISED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`.
-      operationId: eventWriteOff
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`, `UNITS_PROMISED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`.
+      operationId: saleWriteOff
       parameters:
       - description: The sale ID.
         in: path
@@ -6046,16 +6046,16 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/EventView"
+                $ref: "#/components/schemas/SaleView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: Write off a sale's stock
       tags:
-      - Event
+      - Sale
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
-      - 404 EVENT_NOT_FOUND
+      - 404 SALE_NOT_FOUND
       - 409 REQUEST_IN_PROGRESS
       - 409 UNITS_PROMISED
       - 409 WRONG_STATUS
@@ -9676,7 +9676,7 @@ paths:
       description: |-
         Atomically reprices every product whose price and size still match the preview. A retry has no effect, even after an undo.
 
-        As with `PATCH /api/products/{id}`, orders and open sale events keep their prices, and `priceBefore` shows a price cut.
+        As with `PATCH /api/products/{id}`, orders and open sales keep their prices, and `priceBefore` shows a price cut.
 
         **Roles:** `ADMIN`.
 
@@ -9709,7 +9709,7 @@ paths:
   /api/price-changes/{id}/lines:
     get:
       description: |-
-        Kept and skipped products come first, followed by the largest percentage changes. `currentPrice` and `status` are absent if the wine was deleted. `inSale` is true if the product is in a scheduled or open sale event. The `outcome` is one of these:
+        Kept and skipped products come first, followed by the largest percentage changes. `currentPrice` and `status` are absent if the wine was deleted. `inSale` is true if the product is in a scheduled or open sale. The `outcome` is one of these:
 
         - `PLANNED`, `APPLIED` and `UNDONE`: the line has the same status as the price change.
         - `UNCHANGED`: the change is lost in rounding.
@@ -11706,11 +11706,11 @@ paths:
   /api/products/{id}:
     delete:
       description: |-
-        Deletes the product with its stock and ledger. It must never have been ordered and must not be in a sale event. Returns `PRODUCT_AT_FACTORY` if it was requested from or delivered by the supplier.
+        Deletes the product with its stock and ledger. It must never have been ordered and must not be in a sale. Returns `PRODUCT_AT_FACTORY` if it was requested from or delivered by the supplier.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_AT_FACTORY`, `PRODUCT_IN_EVENT`, `PRODUCT_ORDERED`.
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_AT_FACTORY`, `PRODUCT_IN_SALE`, `PRODUCT_ORDERED`.
       operationId: productDelete
       parameters:
       - description: The product ID.
@@ -11731,13 +11731,13 @@ paths:
       x-problem-codes:
       - 404 PRODUCT_NOT_FOUND
       - 409 PRODUCT_AT_FACTORY
-      - 409 PRODUCT_IN_EVENT
+      - 409 PRODUCT_IN_SALE
       - 409 PRODUCT_ORDERED
       x-roles:
       - ADMIN
     get:
       description: |-
-        A draft is visible only to staff, unless it is or was in a sale event, or is in an open or paid order. An unpublished product is excluded from lists, facets, suggestions and countries, and has `forSale: false` and `available: 0`. Publishing it restores the last `forSale` value.
+        A draft is visible only to staff, unless it is or was in a sale, or is in an open or paid order. An unpublished product is excluded from lists, facets, suggestions and countries, and has `forSale: false` and `available: 0`. Publishing it restores the last `forSale` value.
 
         - `price` and the stock refer to a pack of `packSize` bottles, each of `bottleMl` millilitres.
         - While a wine has backorders, `available` counts only the bottles that were unreserved when the first of them was placed. Bottles released later go to the backorders.
@@ -11782,9 +11782,9 @@ paths:
       description: |-
         Omitted fields are unchanged, and lists are replaced in full. Clear `abv`, `region` and `grapes` with `null`, `""` and `[]`. `priceBefore: null` stops showing a price cut. A new barcode must have a valid check digit.
 
-        `forSale: false` rejects new orders immediately, except through sale events. Existing orders continue; `openOrders` lists those that are unpaid, backordered or unshipped.
+        `forSale: false` rejects new orders immediately, except through sales. Existing orders continue; `openOrders` lists those that are unpaid, backordered or unshipped.
 
-        If the product is in a sale event or an order, even a shipped one, changing `vintage`, `bottleMl` or `packSize` returns `PRODUCT_OFFERED_OR_ORDERED` with the affected `fields`. A missing vintage can always be added.
+        If the product is in a sale or an order, even a shipped one, changing `vintage`, `bottleMl` or `packSize` returns `PRODUCT_OFFERED_OR_ORDERED` with the affected `fields`. A missing vintage can always be added.
 
         **Roles:** `ADMIN`.
 
@@ -11826,7 +11826,7 @@ paths:
   /api/products/{id}/corrections:
     post:
       description: |-
-        A negative quantity writes stock off. If too few units are unreserved, returns `STOCK_HELD` with `onHand`, `held` and the IDs of the reserving `orders`. For an open sale event's stock, use `POST /api/events/{id}/write-offs`.
+        A negative quantity writes stock off. If too few units are unreserved, returns `STOCK_HELD` with `onHand`, `held` and the IDs of the reserving `orders`. For an open sale's stock, use `POST /api/sales/{id}/write-offs`.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
@@ -12177,11 +12177,11 @@ paths:
   /api/products/{id}/receipts:
     post:
       description: |-
-        Idempotent by `reference`. With `eventId`, the units are reserved for that sale event until it ends, instead of filling backorders. The event must be scheduled or open for this product, and sells more than its `quantity` only after you raise it.
+        Idempotent by `reference`. With `saleId`, the units are reserved for that sale until it ends, instead of filling backorders. The sale must be scheduled or open for this product, and sells more than its `quantity` only after you raise it.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
-        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `EVENT_NOT_PLANNED`.
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `SALE_NOT_PLANNED`.
       operationId: stockReceive
       parameters:
       - description: The product ID.
@@ -12211,7 +12211,7 @@ paths:
       - Stock
       x-problem-codes:
       - 404 PRODUCT_NOT_FOUND
-      - 409 EVENT_NOT_PLANNED
+      - 409 SALE_NOT_PLANNED
       x-roles:
       - CELLAR
       - ADMIN
@@ -12308,7 +12308,7 @@ paths:
   /api/products/{id}/stock:
     get:
       description: |-
-        `allotted` is the part of `held` that scheduled and open sale events have left to sell.
+        `allotted` is the part of `held` that scheduled and open sales have left to sell.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
@@ -12447,7 +12447,7 @@ paths:
   /api/reports/sales:
     get:
       description: |-
-        Reports sales by wine, customer, sale and day for up to a year, on the same basis as the payment statement. The period is optional when filtering by `eventId`. Each list is truncated to the `limit` rows with the highest `gross`. Deleted customers have no `name`. Request the `.xlsx` media type to export all rows as a workbook.
+        Reports sales by wine, customer, sale and day for up to a year, on the same basis as the payment statement. The period is optional when filtering by `saleId`. Each list is truncated to the `limit` rows with the highest `gross`. Deleted customers have no `name`. Request the `.xlsx` media type to export all rows as a workbook.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: salesReportSales
@@ -12472,7 +12472,7 @@ paths:
           format: date
       - description: The sale ID to filter by.
         in: query
-        name: eventId
+        name: saleId
         required: false
         schema:
           type:
@@ -14200,7 +14200,7 @@ paths:
   /api/shop/pictures/{name}:
     get:
       description: |-
-        Returns the logo, the home page image, a notice's artwork or a sale event's image. The response can be cached indefinitely. An unknown name returns 404 `NOT_FOUND`.
+        Returns the logo, the home page image, a notice's artwork or a sale's image. The response can be cached indefinitely. An unknown name returns 404 `NOT_FOUND`.
 
         **Roles:** none; no authentication is required.
       operationId: shopPicture
@@ -15158,7 +15158,7 @@ paths:
       - CUSTOMER
     post:
       description: |-
-        Marks the user as `adult`. Until then, orders are rejected with `ADULT_CHECK_REQUIRED`, unless `age.adultCheck` is `OFF`. If a person has several accounts, only one is eligible for each sale event and campaign; the others receive `INELIGIBLE`.
+        Marks the user as `adult`. Until then, orders are rejected with `ADULT_CHECK_REQUIRED`, unless `age.adultCheck` is `OFF`. If a person has several accounts, only one is eligible for each sale and campaign; the others receive `INELIGIBLE`.
 
         `UNDER_AGE` also withdraws marketing consent. `IDENTIFICATION_INCOMPLETE` means that the certificate has no connecting information (CI); another certificate may work.
 
@@ -17120,7 +17120,7 @@ components:
       description: The content and audience of an announcement about either a sale
         or products.
       properties:
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The ID of the release or allocation to announce.
@@ -17229,7 +17229,7 @@ components:
           type: string
           description: "The staff member who last saved, scheduled or stopped the\
             \ announcement."
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The ID of the release or allocation to announce.
@@ -17376,8 +17376,8 @@ components:
           - SOLD_OUT
           - ALREADY_ENTERED
           - INELIGIBLE
-          - EVENT_NOT_OPEN
-          - EVENT_CLOSED
+          - SALE_NOT_OPEN
+          - SALE_CLOSED
           - LOT_ENTERED
           - LOT_WITHDRAWN
           - LOT_EXCLUDED
@@ -20432,7 +20432,7 @@ components:
             \ when retrying."
       required:
       - outcome
-    EventChange:
+    SalePatch:
       type: object
       description: A partial update of a sale. Omitted fields are unchanged.
       properties:
@@ -20454,7 +20454,7 @@ components:
           type: array
           description: "The wines on offer, replacing all existing items."
           items:
-            $ref: "#/components/schemas/NewEventItem"
+            $ref: "#/components/schemas/NewSaleItem"
           maxItems: 12
           minItems: 1
           x-nullable: true
@@ -20538,7 +20538,7 @@ components:
           items:
             $ref: "#/components/schemas/WayForm"
           x-nullable: true
-    EventItem:
+    SaleItem:
       type: object
       description: One wine in a sale.
       properties:
@@ -20602,7 +20602,7 @@ components:
       - remaining
       - status
       - waiting
-    EventStory:
+    SaleStory:
       type: object
       description: The merchant's description of a sale.
       properties:
@@ -20612,7 +20612,7 @@ components:
         text:
           $ref: "#/components/schemas/LocalizedText"
           description: "The description as plain text, with line breaks preserved."
-    EventView:
+    SaleView:
       type: object
       description: A sale. Top-level wine fields describe the first item.
       properties:
@@ -20643,7 +20643,7 @@ components:
           type: array
           description: The wines on offer.
           items:
-            $ref: "#/components/schemas/EventItem"
+            $ref: "#/components/schemas/SaleItem"
         kind:
           type: string
           description: The sale type; absent for a release.
@@ -21114,7 +21114,7 @@ components:
       type: object
       description: The units taken from a release or allocation.
       properties:
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The sale ID.
@@ -21127,7 +21127,7 @@ components:
           format: int32
           description: The number of units taken.
       required:
-      - eventId
+      - saleId
       - promised
       - quantity
     Fulfilment:
@@ -23611,7 +23611,7 @@ components:
           format: int32
           description: The units of the sale's first wine; defaults to 1.
           minimum: 1
-    NewEvent:
+    NewSale:
       type: object
       description: "A request to create a release, allocation or ballot."
       properties:
@@ -23634,7 +23634,7 @@ components:
           description: "The wines on offer; use instead of `productId`, `quantity`\
             \ and `price`."
           items:
-            $ref: "#/components/schemas/NewEventItem"
+            $ref: "#/components/schemas/NewSaleItem"
           maxItems: 12
           minItems: 1
           x-nullable: true
@@ -23727,7 +23727,7 @@ components:
       - endsAt
       - name
       - startsAt
-    NewEventItem:
+    NewSaleItem:
       type: object
       description: A wine to offer in a sale.
       properties:
@@ -24877,7 +24877,7 @@ components:
           type: integer
           format: int64
           description: "The coupon discount, in minor units of the shop's currency."
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The sale ID; absent for catalogue orders.
@@ -25105,7 +25105,7 @@ components:
           type: string
           format: date-time
           description: When the sale ends.
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The sale ID.
@@ -25158,7 +25158,7 @@ components:
           - GRANTING
           - CLOSED
         story:
-          $ref: "#/components/schemas/EventStory"
+          $ref: "#/components/schemas/SaleStory"
           description: The sale's promotional text and image.
         taken:
           type: integer
@@ -25171,7 +25171,7 @@ components:
       required:
       - declined
       - endsAt
-      - eventId
+      - saleId
       - given
       - granted
       - name
@@ -25464,7 +25464,7 @@ components:
       required:
       - content
       - page
-    PageOfEventView:
+    PageOfSaleView:
       type: object
       description: One page of a paginated list.
       properties:
@@ -25472,7 +25472,7 @@ components:
           type: array
           description: The items on this page.
           items:
-            $ref: "#/components/schemas/EventView"
+            $ref: "#/components/schemas/SaleView"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.
@@ -25972,7 +25972,7 @@ components:
           type: string
           format: date-time
           description: When the sale ends.
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The sale ID.
@@ -26011,7 +26011,7 @@ components:
       required:
       - attempts
       - endsAt
-      - eventId
+      - saleId
       - granted
       - isOver
       - name
@@ -28057,12 +28057,12 @@ components:
       type: object
       description: A release reminder.
       properties:
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The release ID.
       required:
-      - eventId
+      - saleId
     RepairRun:
       type: object
       description: A repair that an operator ran.
@@ -28168,7 +28168,7 @@ components:
         allocation:
           type: boolean
           description: "True for an allocation, false for a release or ballot."
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The sale ID.
@@ -28177,7 +28177,7 @@ components:
           description: The sale name.
       required:
       - allocation
-      - eventId
+      - saleId
       - name
     RequestedLine:
       type: object
@@ -29811,7 +29811,7 @@ components:
       type: object
       description: A request to receive stock.
       properties:
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The ID of the sale to reserve the units for.
@@ -31554,7 +31554,7 @@ components:
           type: string
           format: uuid
           description: The customer ID.
-        eventId:
+        saleId:
           type: string
           format: uuid
           description: The sale ID.
@@ -31580,7 +31580,7 @@ components:
           description: When the request was made.
       required:
       - customerId
-      - eventId
+      - saleId
       - id
       - quantity
       - requestedAt
@@ -32265,9 +32265,9 @@ x-tagGroups:
   - ReleaseReminder
 - name: Flash sale management
   tags:
-  - Event
+  - Sale
   - Story
-  - EventReport
+  - ReleaseReport
   - SaleCancellation
   - Review
   - RelatedEntry

@@ -9,7 +9,7 @@ import {
   verifyBallot,
 } from "../pages/src/main/web/storefront/release/verifyBallot.js";
 
-const USAGE = `Usage: node verify-ballot.mjs event.json lots.ndjson [admissions.ndjson [outcomes.ndjson]]
+const USAGE = `Usage: node verify-ballot.mjs sale.json lots.ndjson [admissions.ndjson [outcomes.ndjson]]
            [--keys keys.json --receipt RECEIPT...]`;
 
 const DOUBTS = {
@@ -26,14 +26,14 @@ const words = (constant) => constant.toLowerCase().replaceAll("_", " ");
 /** The standard output has only the places, so that it can be searched. */
 const say = console.error;
 
-async function verify([eventFile, ...files], { keys, receipt = [] }) {
-  const event = JSON.parse(read(eventFile));
-  const { listHash, listReceipt } = event.ballot ?? {};
-  if (!listHash) throw new Error(`${eventFile} is not a ballot whose list has closed`);
+async function verify([saleFile, ...files], { keys, receipt = [] }) {
+  const sale = JSON.parse(read(saleFile));
+  const { listHash, listReceipt } = sale.ballot ?? {};
+  if (!listHash) throw new Error(`${saleFile} is not a ballot whose list has closed`);
   const [list, result, outcomes] = files.map((file) => [read(file)]);
   const verdict = await verifyBallot({
-    event,
-    // Only the reader knows when the event was saved, so `sayWhatIsProved` names the condition.
+    sale,
+    // Only the reader knows when the sale was saved, so `sayWhatIsProved` names the condition.
     seen: { listHash, at: 0 },
     receipts: keys && listReceipt ? [listReceipt, ...receipt] : receipt,
     keys: keys ? JSON.parse(read(keys)).keys : [],
@@ -62,7 +62,7 @@ async function verify([eventFile, ...files], { keys, receipt = [] }) {
     process.stdout.write(places.map((it) => `${it.join(" ")}\n`).join(""));
   }
   say("The published winners follow from the list.");
-  sayWhatIsProved(verdict, event.ballot.beacon);
+  sayWhatIsProved(verdict, sale.ballot.beacon);
   if (verdict.outcomes) sayOutcomes(verdict.outcomes);
   else say("The outcomes were not verified, because no outcome file was given.");
 }

@@ -406,10 +406,10 @@ groups:
         annotations:
           summary: "{{ $value }} webhook endpoints are failing; retries stop after five days"
           runbook_url: docs/runbook.md#webhook-delivery-failures
-  - name: sale-events
+  - name: sales
     rules:
       - alert: EntryResultsDropped
-        expr: sum(increase(winemall_event_results_dropped_total[5m])) > 0
+        expr: sum(increase(winemall_entry_history_dropped_total[5m])) > 0
         labels:
           severity: ticket
         annotations:

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { apiPath, atPage, atVersion, entered } from "../../main/web/common/apiPath";
 
 test("paths are spelled as the gateway's preloads and watches spell them", () => {
-  expect(apiPath("/api/events/{id}", { id: "0198-af" })).toBe("/api/events/0198-af");
+  expect(apiPath("/api/sales/{id}", { id: "0198-af" })).toBe("/api/sales/0198-af");
   expect(apiPath("/api/coupon-campaigns", { size: 100 })).toBe("/api/coupon-campaigns?size=100");
 });
 
@@ -20,8 +20,8 @@ test("only the named and filled parameters of an address reach the API", () => {
 });
 
 test("the page of a list becomes a part of the query", () => {
-  expect(atPage("/api/events", 2)).toBe("/api/events?page=2");
-  expect(atPage(atVersion(apiPath("/api/events", { size: 5 }), "v"), 2)).toBe(
-    "/api/events?size=5&page=2#v",
+  expect(atPage("/api/sales", 2)).toBe("/api/sales?page=2");
+  expect(atPage(atVersion(apiPath("/api/sales", { size: 5 }), "v"), 2)).toBe(
+    "/api/sales?size=5&page=2#v",
   );
 });

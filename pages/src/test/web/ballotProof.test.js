@@ -20,20 +20,20 @@ async function* inPieces(text, size = 333) {
   for (let from = 0; from < text.length; from += size) yield text.slice(from, from + size);
 }
 
-function inPage({ event, list, result, outcomes, receipts }, more = {}) {
-  const seen = { listHash: event.ballot.listHash, at: 0 };
+function inPage({ sale, list, result, outcomes, receipts }, more = {}) {
+  const seen = { listHash: sale.ballot.listHash, at: 0 };
   const files = { list: inPieces(list), result: inPieces(result), outcomes: inPieces(outcomes) };
-  return verifyBallot({ event, seen, receipts, keys, sha256, ...files, ...more });
+  return verifyBallot({ sale, seen, receipts, keys, sha256, ...files, ...more });
 }
 
-function inScript({ event, list, result, outcomes, receipts }) {
+function inScript({ sale, list, result, outcomes, receipts }) {
   const directory = mkdtempSync(join(tmpdir(), "ballot"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const save = (name, text) => {
     writeFileSync(join(directory, name), text);
     return join(directory, name);
   };
-  const files = Object.entries({ event: JSON.stringify(event), list, result, outcomes })
+  const files = Object.entries({ sale: JSON.stringify(sale), list, result, outcomes })
     .filter(([, text]) => text !== undefined)
     .map(([name, text]) => save(name, text));
   const options = [
@@ -99,7 +99,7 @@ test.each([
   [{ sub: "dropped" }, "NOT_IN_LIST"],
   [{ items: [2, 1] }, "NOT_IN_LIST"],
   [{ acceptsFewer: false }, "NOT_IN_LIST"],
-  [{ pool: "other" }, "OTHER_EVENT"],
+  [{ pool: "other" }, "OTHER_SALE"],
   [{ lotteryHash: "other" }, "OTHER_LOTTERY"],
   [{ drawAt: "2023-01-01T00:00:00Z" }, "OTHER_TERMS"],
 ])("a receipt with %j contradicts the list", async (claims, because) => {
@@ -107,9 +107,9 @@ test.each([
 });
 
 test("the script fails loudly for a deleted lot, even before the draw", () => {
-  const { event, list, receipts } = publish({ claims: { sub: "dropped" } });
+  const { sale, list, receipts } = publish({ claims: { sub: "dropped" } });
 
-  expect(inScript({ event, list, receipts })).toMatchObject({
+  expect(inScript({ sale, list, receipts })).toMatchObject({
     status: 1,
     stderr: expect.stringContaining("NOT VERIFIED: YOUR LOT IS NOT IN THE LIST"),
   });
@@ -127,7 +127,7 @@ test("a list has to have the hash that the shop has signed", async () => {
   const ballot = publish();
   const signed = (listHash) => ({ receipts: [receiptOf({ pool: "ballot", listHash })] });
 
-  expect(await inPage(ballot, signed(ballot.event.ballot.listHash))).toMatchObject({
+  expect(await inPage(ballot, signed(ballot.sale.ballot.listHash))).toMatchObject({
     isRight: true,
     own: undefined,
   });
@@ -146,7 +146,7 @@ test.each([
   [{ items: [{ ...red, perCustomer: 3 }, white] }, "OTHER_TERMS"],
   [{ paymentWindow: "PT24H", endsAt: "2025-01-01T00:00:00Z" }, undefined],
   [{ status: "CLOSED", endsAt: "2024-01-02T00:00:00Z" }, undefined],
-])("an event that shows %j is compared with the terms of its list", async (shown, because) => {
+])("a sale that shows %j is compared with the terms of its list", async (shown, because) => {
   expect((await inPage(publish({ round: {}, shown }))).because).toBe(because);
 });
 
@@ -293,11 +293,11 @@ test("a lot is found in a long list before the draw", async () => {
   expect(verdict).toMatchObject({ lots: 4101, own: { units: [2, 0] }, rankings: undefined });
 });
 
-function open({ event }) {
+function open({ sale }) {
   const page = document.createElement("div");
   const titles = ["Almaviva", "Opus One"];
-  const items = event.items.map((it, index) => ({ ...it, wine: { title: titles[index] } }));
-  render(h(BallotProof, { release: event, items }), page);
+  const items = sale.items.map((it, index) => ({ ...it, wine: { title: titles[index] } }));
+  render(h(BallotProof, { release: sale, items }), page);
   return page;
 }
 
@@ -396,7 +396,7 @@ test.each([
   keepReceipt("ballot", receipt);
   const page = document.createElement("div");
 
-  act(() => render(h(ContradictedEntry, { event: "ballot", shown }), page));
+  act(() => render(h(ContradictedEntry, { sale: "ballot", shown }), page));
 
   expect(page.querySelector(".danger").textContent).toContain(words);
   expect(keptReceipt("ballot")).toBe(receipt);

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import type { SaleEvent } from "../../main/web/common/api";
+import type { Sale } from "../../main/web/common/api";
 import { openPage } from "./page";
 
 test("the calendar entry of a release that lasts a week marks its start", async () => {
   openPage({ shopName: "Cellar" });
   const { calendarEntry } = await import("../../main/web/storefront/release/calendarEntry");
-  const release = { startsAt: "2099-12-04T05:00:00Z", endsAt: "2099-12-11T05:00:00Z" } as SaleEvent;
+  const release = { startsAt: "2099-12-04T05:00:00Z", endsAt: "2099-12-11T05:00:00Z" } as Sale;
 
   const entry = decodeURIComponent(calendarEntry(release, undefined).href);
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { SaleEvent } from "../../main/web/common/api";
+import type { Sale } from "../../main/web/common/api";
 import { openPage } from "./page";
 
 const on = (day: number) => `2099-12-${day}T05:00:00Z`;
-const release = { id: "release", status: "OPEN", startsAt: on(10), endsAt: on(20) } as SaleEvent;
+const release = { id: "release", status: "OPEN", startsAt: on(10), endsAt: on(20) } as Sale;
 const ballot = (stage: string, status = "OPEN") =>
   ({
     ...release,
@@ -11,7 +11,7 @@ const ballot = (stage: string, status = "OPEN") =>
     status,
     endsAt: on(28),
     ballot: { stage, entriesUntil: on(17), drawAt: on(19) },
-  }) as SaleEvent;
+  }) as Sale;
 
 async function load() {
   openPage();
@@ -19,17 +19,17 @@ async function load() {
 }
 
 test.each([
-  [{ ...release, status: "SCHEDULED" } as SaleEvent, "opening", 10],
+  [{ ...release, status: "SCHEDULED" } as Sale, "opening", 10],
   [release, "end", 20],
   [ballot("PLANNED", "SCHEDULED"), "opening", 10],
   [ballot("ENTERING"), "entries", 17],
   [ballot("REVIEW"), "draw", 19],
   [ballot("LISTED"), "draw", 19],
   [ballot("DRAWN"), "end", 28],
-])("the next deadline follows the stage of a sale (%#)", async (event, of, day) => {
+])("the next deadline follows the stage of a sale (%#)", async (sale, of, day) => {
   const { nextDeadline } = await load();
 
-  expect(nextDeadline(event)).toEqual({ of, at: on(day) });
+  expect(nextDeadline(sale)).toEqual({ of, at: on(day) });
 });
 
 test("a customer whose tier opens later is told of that opening", async () => {
@@ -40,9 +40,9 @@ test("a customer whose tier opens later is told of that opening", async () => {
 
 test("the nearest deadline comes first, and a sale that has ended is left out", async () => {
   const { byDeadline } = await load();
-  const ended = { ...release, id: "ended", status: "CLOSED" } as SaleEvent;
+  const ended = { ...release, id: "ended", status: "CLOSED" } as Sale;
 
   const sorted = byDeadline([release, ended, ballot("ENTERING")]);
 
-  expect(sorted.map(({ event }) => event.id)).toEqual(["ballot", "release"]);
+  expect(sorted.map(({ sale }) => sale.id)).toEqual(["ballot", "release"]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { SaleEvent } from "../../main/web/common/api";
+import type { Sale } from "../../main/web/common/api";
 import type { TypedItem, TypedPlan } from "../../main/web/console/release/plan";
 import { openPage } from "./page";
 
@@ -23,19 +23,19 @@ const release = {
     { grade: "VIP", opensAt: "2099-12-05T05:00:30Z" },
     { opensAt: "2099-12-06T05:00:30Z" },
   ],
-} as SaleEvent;
+} as Sale;
 
 /** @param ofWines the changes of each wine */
 async function changesAfter(
   edits: Partial<TypedPlan>,
   ofWines: Partial<TypedItem> = {},
-  event = release,
+  sale = release,
 ) {
   openPage({ zone: "Asia/Seoul" });
   const { changesOf, typedPlanOf } = await import("../../main/web/console/release/plan");
-  const typed = typedPlanOf(event);
+  const typed = typedPlanOf(sale);
   const items = typed.items.map((it) => ({ ...it, ...ofWines }));
-  return changesOf(event, { ...typed, items, ...edits });
+  return changesOf(sale, { ...typed, items, ...edits });
 }
 
 test("only what was changed in a release is sent", async () => {
@@ -63,7 +63,7 @@ test("what was emptied is removed", async () => {
 test("each wine keeps its limits when the tiers of an offer move", async () => {
   const [first, ...others] = release.tiers!;
   const second = { ...release, productId: "sena", tiers: [{ ...first!, quantity: 5 }, ...others] };
-  const offer = { ...release, items: [release, second] } as SaleEvent;
+  const offer = { ...release, items: [release, second] } as Sale;
 
   const { items } = await changesAfter({ startsAt: "2099-12-04T15:00" }, {}, offer);
 

@@ -141,7 +141,7 @@ export function publish({
   const waysToPay = [{ way: "TRANSFER", groupIds: [] }];
   const promised = { status: "OPEN", paymentWindow: "PT1H", waysToPay, endsAt: END };
   return {
-    event: { id: pool, lotteryHash, items, ballot, ...promised, ...shown },
+    sale: { id: pool, lotteryHash, items, ballot, ...promised, ...shown },
     list,
     result: result.text,
     outcomes: chained(lines, result.hash).text,

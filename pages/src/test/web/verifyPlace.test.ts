@@ -16,7 +16,7 @@ async function chained(lines: object[], count: string) {
   const texts: string[] = [];
   const end = { [count]: lines.length, lotteryHash: await hash(SECRET), lotterySecret: SECRET };
   for (const line of [...lines, end]) {
-    texts.push(JSON.stringify({ ...line, previous: await hash(texts.at(-1) ?? "event") }));
+    texts.push(JSON.stringify({ ...line, previous: await hash(texts.at(-1) ?? "sale") }));
   }
   return texts.join("\n");
 }
@@ -25,12 +25,12 @@ async function verdict(claims: object, admissions: object[], lots: object[] = []
   const es256 = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
   const keys = await crypto.subtle.generateKey(es256, true, ["sign", "verify"]);
   const lotteryHash = await hash(SECRET);
-  const signed = [{}, { ...claims, pool: "event", sub: "me", lotteryHash }]
+  const signed = [{}, { ...claims, pool: "sale", sub: "me", lotteryHash }]
     .map((it) => btoa(JSON.stringify(it)))
     .join(".");
   const signature = new Uint8Array(await crypto.subtle.sign(es256, keys.privateKey, bytes(signed)));
   const result = await verifyPlace(
-    "event",
+    "sale",
     `${signed}.${btoa(String.fromCharCode(...signature))}`,
     await chained(admissions, "admitted"),
     [await crypto.subtle.exportKey("jwk", keys.publicKey)],
@@ -43,7 +43,7 @@ async function verdict(claims: object, admissions: object[], lots: object[] = []
 test("only the queue of another wine may be served behind a later arrival", async () => {
   const mine = {
     number: 1,
-    person: await hash("event:me"),
+    person: await hash("sale:me"),
     ...wines(0, 2),
     arrivedAt: at(2),
     admittedAt: at(2),
@@ -62,7 +62,7 @@ test.each([
   [true, wines(0, 3), "PASSED_OVER"],
 ])("a lot with acceptsFewer %s that loses to %j is %s", async (acceptsFewer, won, expected) => {
   const lot = {
-    person: await hash("event:me"),
+    person: await hash("sale:me"),
     drawAt: START,
     state: "DRAWN",
     ...wines(1, 1),
@@ -79,7 +79,7 @@ test.each([
   ["skipped in its draw", { state: "UNDRAWN" }, "LOT_MISSING"],
   ["marked as given up", { state: "LEFT" }, "LOT_GIVEN_UP"],
 ])("a lot that was %s fails the check", async (_, forgery, expected) => {
-  const lot = { person: await hash("event:me"), drawAt: START, state: "DRAWN", ...wines(2) };
+  const lot = { person: await hash("sale:me"), drawAt: START, state: "DRAWN", ...wines(2) };
 
   expect(
     await verdict(

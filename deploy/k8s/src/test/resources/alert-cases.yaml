@@ -573,7 +573,7 @@ tests:
   - name: "EntryResultsDropped: results are dropped"
     interval: 1m
     input_series:
-      - {series: 'winemall_event_results_dropped_total', values: 0x5 0+2x10}
+      - {series: 'winemall_entry_history_dropped_total', values: 0x5 0+2x10}
     alert_rule_test:
       - {alertname: EntryResultsDropped, eval_time: 5m}
       - alertname: EntryResultsDropped

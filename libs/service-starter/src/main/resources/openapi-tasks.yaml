@@ -14,7 +14,7 @@
 - name: Flash sale entries
   tags: [Entry, AllocationRequest, ReleaseReminder]
 - name: Flash sale management
-  tags: [Event, Story, EventReport, SaleCancellation, Review, RelatedEntry]
+  tags: [Sale, Story, ReleaseReport, SaleCancellation, Review, RelatedEntry]
 - name: Allocations
   tags: [Allocation, List]
 - name: Coupons

@@ -20,7 +20,7 @@ export function ProductCard({ wine, release, share, Heading }: Props) {
         <Availability of={wine} release={release} share={share} />
       </div>
       <Heading class="name">
-        <a href={release && sale === release ? `/events/${release.id}` : `/products/${wine.id}`}>
+        <a href={release && sale === release ? `/sales/${release.id}` : `/products/${wine.id}`}>
           {titleOf(wine)}
         </a>
       </Heading>

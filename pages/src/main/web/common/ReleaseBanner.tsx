@@ -1,7 +1,7 @@
 import type { ComponentType } from "preact";
 import { withElement } from "./withElement";
 import { messages } from "../messages";
-import type { SaleEvent, Wine } from "./api";
+import type { Sale, Wine } from "./api";
 import { now } from "./clock";
 import { Countdown, useSecondsLeft } from "./Countdown";
 import { dayAndTime, longDay, number, time, weekday, money } from "./format";
@@ -16,7 +16,7 @@ import { hasWineList, summaryOf } from "./sales";
 
 const A_WEEK = 7 * 86_400_000;
 
-type Release = { event: SaleEvent; wine: Wine | undefined };
+type Release = { sale: Sale; wine: Wine | undefined };
 
 type Props = Release & {
   /** The button that asks for a reminder. It is passed in, because it loads the storefront's code. */
@@ -25,16 +25,16 @@ type Props = Release & {
 };
 
 /** The next release, as the shelf and the console's preview show it. */
-export function ReleaseBanner({ event, wine, RemindMe, Heading = "h1" }: Props) {
-  const opensAt = openingOf(event);
-  const deadline = nextDeadline(event, opensAt);
+export function ReleaseBanner({ sale, wine, RemindMe, Heading = "h1" }: Props) {
+  const opensAt = openingOf(sale);
+  const deadline = nextDeadline(sale, opensAt);
   const text = messages.release;
-  const title = <span class="name">{wine ? titleOf(wine) : event.name}</span>;
+  const title = <span class="name">{wine ? titleOf(wine) : sale.name}</span>;
   const isOpen = deadline.of !== "opening";
   const isSoon = Date.parse(opensAt) - now() < A_WEEK;
   const day = isSoon ? weekday(opensAt) : longDay(opensAt);
-  const price = event.price ?? wine?.price;
-  const hasList = hasWineList(event);
+  const price = sale.price ?? wine?.price;
+  const hasList = hasWineList(sale);
   const closesAt = deadline.of === "entries" && deadline.at;
   const seconds = useSecondsLeft(closesAt || opensAt);
 
@@ -44,17 +44,17 @@ export function ReleaseBanner({ event, wine, RemindMe, Heading = "h1" }: Props) 
       <div class="status-panel stack">
         <Heading id="release">
           {closesAt
-            ? text.enterBy({ name: event.name, until: dayAndTime(closesAt) })
+            ? text.enterBy({ name: sale.name, until: dayAndTime(closesAt) })
             : hasList
               ? isOpen
-                ? text.open({ wine: event.name })
-                : `${day} ${time(opensAt)}, ${event.name}`
+                ? text.open({ wine: sale.name })
+                : `${day} ${time(opensAt)}, ${sale.name}`
               : isOpen
                 ? withElement(title, (name) => text.open({ wine: name }))
                 : withElement(title, (name) =>
                     text.upcoming({
                       when: `${day} ${time(opensAt)}`,
-                      count: event.quantity,
+                      count: sale.quantity,
                       wine: name,
                       pack: wine?.packSize ?? 1,
                     }),
@@ -63,33 +63,33 @@ export function ReleaseBanner({ event, wine, RemindMe, Heading = "h1" }: Props) 
         {isOpen && !closesAt ? (
           !hasList && (
             <p class="number">
-              {number(event.remaining)}
+              {number(sale.remaining)}
               <small>{messages.left({ pack: wine?.packSize ?? 1 })}</small>
             </p>
           )
         ) : (
           <Countdown seconds={seconds} />
         )}
-        {!hasList && <Tally count={event.remaining} of={event.quantity} />}
+        {!hasList && <Tally count={sale.remaining} of={sale.quantity} />}
         <div class="row">
           <p class="soft">
             {hasList
-              ? summaryOf(event)
+              ? summaryOf(sale)
               : price &&
                 text.terms({
                   price: money(price),
-                  perCustomer: event.perCustomer,
+                  perCustomer: sale.perCustomer,
                   pack: wine?.packSize ?? 1,
-                  isDrawn: isDrawn(event),
+                  isDrawn: isDrawn(sale),
                 })}
             {!hasList && <PerLitre price={price} of={wine} />}{" "}
             {isOpen && !closesAt && deadlineText(deadline)}
           </p>
           <div class="row push">
             {!isOpen && (
-              <RemindMe event={{ ...event, startsAt: opensAt }} wine={hasList ? undefined : wine} />
+              <RemindMe sale={{ ...sale, startsAt: opensAt }} wine={hasList ? undefined : wine} />
             )}
-            <a class="button primary" href={`/events/${event.id}`}>
+            <a class="button primary" href={`/sales/${sale.id}`}>
               {isOpen && !closesAt ? text.go : text.about}
             </a>
           </div>

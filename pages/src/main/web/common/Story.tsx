@@ -6,7 +6,7 @@ import { localized } from "./language";
  * The merchant's picture and text for a sale. The picture is only decorative, and must not delay
  * anything that a crowd's page needs.
  */
-export const Story = ({ of: { text, picture } = {} }: { of: Api["EventStory"] | undefined }) =>
+export const Story = ({ of: { text, picture } = {} }: { of: Api["SaleStory"] | undefined }) =>
   text || picture ? (
     <div class="story">
       {picture && (

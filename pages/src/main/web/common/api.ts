@@ -54,13 +54,13 @@ export type Claim = Narrowed<
   { outcome: "ASSIGNED"; couponCode: string } | { outcome: "WAITING"; position: number }
 >;
 
-export type SaleEvent = Api["EventView"];
-export type BallotView = NonNullable<SaleEvent["ballot"]>;
+export type Sale = Api["SaleView"];
+export type BallotView = NonNullable<Sale["ballot"]>;
 export type OwnAllocation = Api["OwnAllocation"];
 
 export type OwnAllocationRequest = Api["OwnAllocationRequest"];
 
-/** A customer's entry in a sale event. */
+/** A customer's entry in a sale. */
 export type Entry = Narrowed<
   Api["EntryView"],
   | { outcome: "ADMITTED"; orderId: string; number: number; receipt: string }

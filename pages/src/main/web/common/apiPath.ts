@@ -78,10 +78,10 @@ export type AnswerOf<M extends Method, P> =
 
 /** The document cannot say which fields come with which `outcome` of an entry or a claim. */
 type Outcomes<M> = M extends "POST"
-  ? { "/api/events/{id}/entries": Entry; "/api/coupon-campaigns/{campaignId}/claims": Claim }
+  ? { "/api/sales/{id}/entries": Entry; "/api/coupon-campaigns/{campaignId}/claims": Claim }
   : M extends "GET"
     ? {
-        "/api/events/{id}/entries/me": Entry;
+        "/api/sales/{id}/entries/me": Entry;
         "/api/coupon-campaigns/{campaignId}/claims/me": Claim;
       }
     : unknown;

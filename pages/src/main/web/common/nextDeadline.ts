@@ -1,5 +1,5 @@
 import { messages } from "../messages";
-import type { SaleEvent } from "./api";
+import type { Sale } from "./api";
 import { longDay, time } from "./format";
 
 export type Deadline = { of: "opening" | "entries" | "draw" | "end"; at: string };
@@ -10,8 +10,8 @@ export type Deadline = { of: "opening" | "entries" | "draw" | "end"; at: string 
  *
  * @param opensAt when the reader can next enter, if that depends on the reader's tier
  */
-export function nextDeadline(event: SaleEvent, opensAt = event.startsAt): Deadline {
-  const { status, startsAt, endsAt, ballot } = event;
+export function nextDeadline(sale: Sale, opensAt = sale.startsAt): Deadline {
+  const { status, startsAt, endsAt, ballot } = sale;
   if (status === "SCHEDULED" || opensAt !== startsAt) return { of: "opening", at: opensAt };
   if (!ballot || ballot.stage === "DRAWN") return { of: "end", at: endsAt };
   return ballot.stage === "PLANNED" || ballot.stage === "ENTERING"
@@ -24,8 +24,8 @@ export const deadlineText = ({ of, at }: Deadline) =>
   messages.release.deadline({ of, date: longDay(at), at: time(at) });
 
 /** Returns the sales that have not ended, the one with the nearest deadline first. */
-export const byDeadline = (events: SaleEvent[], openingOf?: (event: SaleEvent) => string) =>
-  events
+export const byDeadline = (sales: Sale[], openingOf?: (sale: Sale) => string) =>
+  sales
     .filter(({ status }) => status !== "CLOSED")
-    .map((event) => ({ event, deadline: nextDeadline(event, openingOf?.(event)) }))
+    .map((sale) => ({ sale, deadline: nextDeadline(sale, openingOf?.(sale)) }))
     .sort((a, b) => Date.parse(a.deadline.at) - Date.parse(b.deadline.at));

@@ -1,8 +1,8 @@
-import type { SaleEvent } from "./api";
+import type { Sale } from "./api";
 import { now } from "./clock";
 import { member } from "./member";
 
-function ownAmong(tiers: SaleEvent["tiers"] = []) {
+function ownAmong(tiers: Sale["tiers"] = []) {
   const { grade = "STANDARD", groups } = member.get() ?? {};
   return tiers.filter((tier) =>
     tier.groupId ? groups?.includes(tier.groupId) : !tier.grade || tier.grade === grade,
@@ -10,14 +10,14 @@ function ownAmong(tiers: SaleEvent["tiers"] = []) {
 }
 
 /** Returns how many units this customer may buy, which is the highest limit of their tiers. */
-export const limitOf = ({ tiers, perCustomer }: SaleEvent) =>
+export const limitOf = ({ tiers, perCustomer }: Sale) =>
   Math.max(0, ...ownAmong(tiers).map((tier) => tier.perCustomer ?? perCustomer)) || perCustomer;
 
 /**
  * Returns when this customer can next enter. That is the opening of the customer's first tier or,
  * if that tier is sold out, of a later one.
  */
-export function openingOf({ startsAt, status, tiers = [] }: SaleEvent): string {
+export function openingOf({ startsAt, status, tiers = [] }: Sale): string {
   const mine = ownAmong(tiers);
   const isOpen = (tier: (typeof tiers)[number]) =>
     // An operator may have opened the first tier ahead of its time.

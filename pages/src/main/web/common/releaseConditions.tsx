@@ -1,10 +1,10 @@
 import { messages } from "../messages";
-import type { SaleEvent } from "./api";
+import type { Sale } from "./api";
 import { day, dayAndTime } from "./format";
 
 /** Says which accounts may enter a release, unless all may. */
-export function WhoMayEnter({ event }: { event: SaleEvent }) {
-  const { confirmedBefore, boughtBefore } = event.safeguards ?? {};
+export function WhoMayEnter({ sale }: { sale: Sale }) {
+  const { confirmedBefore, boughtBefore } = sale.safeguards ?? {};
   return confirmedBefore || boughtBefore ? (
     <p class="notice">
       {messages.release.limited({
@@ -17,7 +17,7 @@ export function WhoMayEnter({ event }: { event: SaleEvent }) {
 }
 
 /** Says when a release opens to which customers, unless it opens to all at once. */
-export const Tiers = ({ event: { tiers, items }, pack }: { event: SaleEvent; pack: number }) =>
+export const Tiers = ({ sale: { tiers, items }, pack }: { sale: Sale; pack: number }) =>
   tiers?.length ? (
     <div>
       {tiers.map(({ grade, groupId, opensAt, quantity }) => (

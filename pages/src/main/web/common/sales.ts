@@ -1,22 +1,22 @@
 import { messages } from "../messages";
 import { apiPath } from "./apiPath";
 import { isDrawn } from "./lottery";
-import type { Api, OwnAllocation, SaleEvent, Wine } from "./api";
+import type { Api, OwnAllocation, Sale, Wine } from "./api";
 
 /**
  * The release and the allocation through which a customer can get a wine, besides ordering it from
  * the ordinary stock.
  */
-export type Sales = { release?: SaleEvent | undefined; share?: OwnAllocation | undefined };
+export type Sales = { release?: Sale | undefined; share?: OwnAllocation | undefined };
 
 /** The releases and ballots that are planned or open. The gateway caches exactly this path. */
-export const CURRENT_SALES = apiPath("/api/events", { current: true, size: 100 });
+export const CURRENT_SALES = apiPath("/api/sales", { current: true, size: 100 });
 
 /**
  * Whether a customer may still get bottles from a release. Even a sold-out release may have a
  * waitlist, or bottles for a later tier.
  */
-export const hasChances = ({ status, waitingLine, tiers, ballot }: SaleEvent) =>
+export const hasChances = ({ status, waitingLine, tiers, ballot }: Sale) =>
   ballot?.stage === "DRAWN"
     ? false
     : status === "SOLD_OUT"
@@ -24,7 +24,7 @@ export const hasChances = ({ status, waitingLine, tiers, ballot }: SaleEvent) =>
       : status !== "CLOSED";
 
 /** The terms and numbers of one wine of a sale. */
-export type Item = Omit<Api["EventItem"], "price"> & { price?: number | null };
+export type Item = Omit<Api["SaleItem"], "price"> & { price?: number | null };
 
 /** The wines of a sale or of a share. One without `items` has the fields of its only wine itself. */
 export const itemsOf = <T>(sale: { items?: T[] }): T[] => sale.items ?? [sale as T];
@@ -34,18 +34,18 @@ export const sharesOf = (allocation: OwnAllocation): Api["OwnItem"][] =>
   allocation.items ?? [allocation];
 
 /** Whether a sale is shown under its own name with a list of wines, and not as its one wine. */
-export const hasWineList = (event: SaleEvent) => itemsOf(event).length > 1 || !!event.ballot;
+export const hasWineList = (sale: Sale) => itemsOf(sale).length > 1 || !!sale.ballot;
 
 /** Says how many wines a sale has, and how they are shared out. */
-export const summaryOf = (event: SaleEvent) =>
+export const summaryOf = (sale: Sale) =>
   messages.release.summary({
-    count: itemsOf(event).length,
-    way: event.ballot ? "ballot" : isDrawn(event) ? "draw" : "first",
+    count: itemsOf(sale).length,
+    way: sale.ballot ? "ballot" : isDrawn(sale) ? "draw" : "first",
   });
 
 /** Returns the sale with the numbers and the status of one of its wines. */
-export const itemOf = (event: SaleEvent, item: Item): SaleEvent => ({
-  ...event,
+export const itemOf = (sale: Sale, item: Item): Sale => ({
+  ...sale,
   ...item,
   price: item.price ?? null,
 });
@@ -57,14 +57,14 @@ export const unitsLeft = ({ status, quantity, taken }: Api["OwnItem"]) =>
 /** The wine's next release, and the allocation from which this customer can still take bottles. */
 export const salesOf = (
   wine: Wine,
-  events: SaleEvent[] = [],
+  sales: Sale[] = [],
   allocations: OwnAllocation[] = [],
 ): Sales => ({
-  release: events
-    .flatMap((event) =>
-      itemsOf(event)
+  release: sales
+    .flatMap((sale) =>
+      itemsOf(sale)
         .filter((it) => it.productId === wine.id)
-        .map((it) => itemOf(event, it)),
+        .map((it) => itemOf(sale, it)),
     )
     .filter(hasChances)
     .sort(

@@ -213,8 +213,8 @@ export interface paths {
     "/api/customers/{id}/contact": {
         get: operations["customerContact"];
     };
-    "/api/customers/{id}/events": {
-        get: operations["customerEvents"];
+    "/api/customers/{id}/participations": {
+        get: operations["customerParticipations"];
     };
     "/api/customers/{id}/orders": {
         get: operations["customerOrderList"];
@@ -256,116 +256,116 @@ export interface paths {
     "/api/discount-codes/{id}/close": {
         post: operations["discountCodeClose"];
     };
-    "/api/events": {
-        get: operations["eventList"];
-        post: operations["eventCreate"];
+    "/api/sales": {
+        get: operations["saleList"];
+        post: operations["saleCreate"];
     };
-    "/api/events/receipt-keys": {
-        get: operations["eventReportReceiptKeys"];
+    "/api/sales/receipt-keys": {
+        get: operations["releaseReportReceiptKeys"];
     };
-    "/api/events/{id}": {
-        get: operations["eventOne"];
-        delete: operations["eventDelete"];
-        patch: operations["eventChange"];
+    "/api/sales/{id}": {
+        get: operations["saleOne"];
+        delete: operations["saleDelete"];
+        patch: operations["saleChange"];
     };
-    "/api/events/{id}/admissions": {
-        get: operations["eventReportAdmissions"];
+    "/api/sales/{id}/admissions": {
+        get: operations["releaseReportAdmissions"];
     };
-    "/api/events/{id}/allocations": {
+    "/api/sales/{id}/allocations": {
         get: operations["listDownload"];
         put: operations["listReplace"];
     };
-    "/api/events/{id}/allocations/columns": {
+    "/api/sales/{id}/allocations/columns": {
         post: operations["listColumns"];
     };
-    "/api/events/{id}/allocations/grants": {
+    "/api/sales/{id}/allocations/grants": {
         post: operations["listGive"];
     };
-    "/api/events/{id}/allocations/log": {
+    "/api/sales/{id}/allocations/log": {
         get: operations["listLog"];
     };
-    "/api/events/{id}/allocations/preview": {
+    "/api/sales/{id}/allocations/preview": {
         post: operations["listPreview"];
     };
-    "/api/events/{id}/allocations/suggestion": {
+    "/api/sales/{id}/allocations/suggestion": {
         get: operations["listSuggest"];
     };
-    "/api/events/{id}/audit": {
-        get: operations["eventReportAudit"];
+    "/api/sales/{id}/audit": {
+        get: operations["releaseReportAudit"];
     };
-    "/api/events/{id}/cancellation": {
+    "/api/sales/{id}/cancellation": {
         get: operations["saleCancellationProgress"];
         post: operations["saleCancellationCreate"];
     };
-    "/api/events/{id}/close": {
-        post: operations["eventClose"];
+    "/api/sales/{id}/close": {
+        post: operations["saleClose"];
     };
-    "/api/events/{id}/entries": {
-        get: operations["eventReportEntries"];
+    "/api/sales/{id}/entries": {
+        get: operations["releaseReportEntries"];
         post: operations["entryEnter"];
     };
-    "/api/events/{id}/entries/me": {
+    "/api/sales/{id}/entries/me": {
         get: operations["entryMine"];
         delete: operations["entryLeave"];
     };
-    "/api/events/{id}/exclusions/{customerId}": {
-        put: operations["eventExclude"];
-        delete: operations["eventReadmit"];
+    "/api/sales/{id}/exclusions/{customerId}": {
+        put: operations["saleExclude"];
+        delete: operations["saleReadmit"];
     };
-    "/api/events/{id}/holders": {
-        get: operations["eventReportHolders"];
+    "/api/sales/{id}/holders": {
+        get: operations["releaseReportHolders"];
     };
-    "/api/events/{id}/lots": {
-        get: operations["eventReportLots"];
+    "/api/sales/{id}/lots": {
+        get: operations["releaseReportLots"];
     };
-    "/api/events/{id}/lots/me": {
-        get: operations["eventReportLotReceipt"];
+    "/api/sales/{id}/lots/me": {
+        get: operations["releaseReportLotReceipt"];
     };
-    "/api/events/{id}/open": {
-        post: operations["eventOpen"];
+    "/api/sales/{id}/open": {
+        post: operations["saleOpen"];
     };
-    "/api/events/{id}/outcomes": {
-        get: operations["eventReportOutcomes"];
+    "/api/sales/{id}/outcomes": {
+        get: operations["releaseReportOutcomes"];
     };
-    "/api/events/{id}/pause": {
-        post: operations["eventPause"];
+    "/api/sales/{id}/pause": {
+        post: operations["salePause"];
     };
-    "/api/events/{id}/related-entries": {
+    "/api/sales/{id}/related-entries": {
         get: operations["relatedEntryList"];
     };
-    "/api/events/{id}/reminder": {
+    "/api/sales/{id}/reminder": {
         put: operations["releaseReminderRequest"];
         delete: operations["releaseReminderCancel"];
     };
-    "/api/events/{id}/resume": {
-        post: operations["eventResume"];
+    "/api/sales/{id}/resume": {
+        post: operations["saleResume"];
     };
-    "/api/events/{id}/reviews": {
+    "/api/sales/{id}/reviews": {
         get: operations["reviewGroups"];
     };
-    "/api/events/{id}/statistics": {
-        get: operations["eventReportStatistics"];
+    "/api/sales/{id}/statistics": {
+        get: operations["releaseReportStatistics"];
     };
-    "/api/events/{id}/story": {
+    "/api/sales/{id}/story": {
         get: operations["storyOfRelease"];
         put: operations["storyReplace"];
     };
-    "/api/events/{id}/winners": {
-        get: operations["eventReportWinners"];
+    "/api/sales/{id}/winners": {
+        get: operations["releaseReportWinners"];
     };
-    "/api/events/{id}/allocation-requests": {
+    "/api/sales/{id}/allocation-requests": {
         get: operations["allocationRequestAll"];
     };
-    "/api/events/{id}/allocation-requests/me": {
+    "/api/sales/{id}/allocation-requests/me": {
         get: operations["allocationRequestMine"];
         put: operations["allocationRequestSave"];
         delete: operations["allocationRequestWithdraw"];
     };
-    "/api/events/{id}/allocation-requests/{allocationRequestId}/grant": {
+    "/api/sales/{id}/allocation-requests/{allocationRequestId}/grant": {
         post: operations["allocationRequestGrant"];
     };
-    "/api/events/{id}/write-offs": {
-        post: operations["eventWriteOff"];
+    "/api/sales/{id}/write-offs": {
+        post: operations["saleWriteOff"];
     };
     "/api/factory/deliveries": {
         post: operations["deliveryDeliver"];
@@ -1205,7 +1205,7 @@ export interface components {
             waysToPay?: components["schemas"]["OfferedWay"][];
         };
         AnnouncementDraft: {
-            eventId?: string;
+            saleId?: string;
             groupId?: string;
             message: components["schemas"]["AnnouncementMessage"];
             productIds?: string[];
@@ -1233,7 +1233,7 @@ export interface components {
         };
         AnnouncementView: {
             changedBy: string;
-            eventId?: string;
+            saleId?: string;
             groupId?: string;
             id: string;
             message: components["schemas"]["AnnouncementMessage"];
@@ -1261,7 +1261,7 @@ export interface components {
             at: string;
             lastSoldAt?: string;
             position?: number;
-            result: "WAITING" | "LEFT" | "NOT_SERVED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "EVENT_NOT_OPEN" | "EVENT_CLOSED" | "LOT_ENTERED" | "LOT_WITHDRAWN" | "LOT_EXCLUDED";
+            result: "WAITING" | "LEFT" | "NOT_SERVED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "SALE_NOT_OPEN" | "SALE_CLOSED" | "LOT_ENTERED" | "LOT_WITHDRAWN" | "LOT_EXCLUDED";
         };
         AuditView: {
             database: components["schemas"]["Side"];
@@ -1957,11 +1957,11 @@ export interface components {
             retryAfter?: number;
             ticket?: string;
         };
-        EventChange: {
+        SalePatch: {
             arrivalsPerSecond?: number | null;
             ballot?: components["schemas"]["BallotForm"];
             endsAt?: string;
-            items?: components["schemas"]["NewEventItem"][];
+            items?: components["schemas"]["NewSaleItem"][];
             message?: string | null;
             minimumBottles?: number | null;
             name?: string;
@@ -1976,7 +1976,7 @@ export interface components {
             waitingLine?: boolean;
             waysToPay?: components["schemas"]["WayForm"][] | null;
         };
-        EventItem: {
+        SaleItem: {
             cancellationMessage?: string;
             missing?: number;
             perCustomer: number;
@@ -1989,18 +1989,18 @@ export interface components {
             unpaid?: number;
             waiting: number;
         };
-        EventStory: {
+        SaleStory: {
             picture?: string;
             text?: components["schemas"]["LocalizedText"];
         };
-        EventView: {
+        SaleView: {
             arrivalsPerSecond?: number;
             available?: number;
             ballot?: components["schemas"]["BallotView"];
             cancellationMessage?: string;
             endsAt: string;
             id: string;
-            items?: components["schemas"]["EventItem"][];
+            items?: components["schemas"]["SaleItem"][];
             kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
             lotteryHash?: string;
             minimumBottles?: number;
@@ -2109,7 +2109,7 @@ export interface components {
             quantity: number;
         };
         FromSale: {
-            eventId: string;
+            saleId: string;
             promised: boolean;
             quantity: number;
         };
@@ -2667,11 +2667,11 @@ export interface components {
             items?: components["schemas"]["WantedItem"][];
             quantity?: number;
         };
-        NewEvent: {
+        NewSale: {
             arrivalsPerSecond?: number;
             ballot?: components["schemas"]["BallotForm"];
             endsAt: string;
-            items?: components["schemas"]["NewEventItem"][];
+            items?: components["schemas"]["NewSaleItem"][];
             kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
             leftover?: components["schemas"]["Leftover"];
             message?: string;
@@ -2689,7 +2689,7 @@ export interface components {
             waitingLine?: boolean;
             waysToPay?: components["schemas"]["WayForm"][];
         };
-        NewEventItem: {
+        NewSaleItem: {
             perCustomer?: number;
             price?: number;
             productId: string;
@@ -2925,7 +2925,7 @@ export interface components {
             deliveryCost: number;
             directPayment?: components["schemas"]["DirectPayment"];
             discount: number;
-            eventId?: string;
+            saleId?: string;
             fulfilment?: components["schemas"]["Fulfilment"];
             graceEndsAt?: string;
             hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "IN_DOUBT" | "SHORT" | "UNPAID";
@@ -2969,7 +2969,7 @@ export interface components {
             cancellationMessage?: string;
             declined: boolean;
             endsAt: string;
-            eventId: string;
+            saleId: string;
             given: number;
             granted: number;
             items?: components["schemas"]["OwnItem"][];
@@ -2981,7 +2981,7 @@ export interface components {
             productId: string;
             quantity: number;
             status: "OPEN" | "GRANTING" | "CLOSED";
-            story?: components["schemas"]["EventStory"];
+            story?: components["schemas"]["SaleStory"];
             taken: number;
             requested: number;
         };
@@ -3053,8 +3053,8 @@ export interface components {
             content: components["schemas"]["DiscountCodeView"][];
             page: components["schemas"]["Page"];
         };
-        PageOfEventView: {
-            content: components["schemas"]["EventView"][];
+        PageOfSaleView: {
+            content: components["schemas"]["SaleView"][];
             page: components["schemas"]["Page"];
         };
         PageOfFinding: {
@@ -3188,7 +3188,7 @@ export interface components {
             attempts: components["schemas"]["Attempt"][];
             cancellationMessage?: string;
             endsAt: string;
-            eventId: string;
+            saleId: string;
             granted: number;
             isOver: boolean;
             name: string;
@@ -3642,7 +3642,7 @@ export interface components {
             wine: string;
         };
         RemindedRelease: {
-            eventId: string;
+            saleId: string;
         };
         RepairRun: {
             at: string;
@@ -3670,7 +3670,7 @@ export interface components {
         };
         ReportedSale: {
             allocation: boolean;
-            eventId: string;
+            saleId: string;
             name: string;
         };
         RequestedLine: {
@@ -4035,7 +4035,7 @@ export interface components {
             productId?: string;
         };
         StockReceipt: {
-            eventId?: string;
+            saleId?: string;
             quantity: number;
             reference: string;
         };
@@ -4409,7 +4409,7 @@ export interface components {
         };
         AllocationRequestView: {
             customerId: string;
-            eventId: string;
+            saleId: string;
             granted?: number;
             id: string;
             orderId?: string;
@@ -4670,7 +4670,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventStory"];
+                    "application/json": components["schemas"]["SaleStory"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -5747,7 +5747,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    customerEvents: {
+    customerParticipations: {
         parameters: {
             path: {
                 id: string;
@@ -6043,7 +6043,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventList: {
+    saleList: {
         parameters: {
             query?: {
                 page?: number;
@@ -6056,13 +6056,13 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["PageOfEventView"];
+                    "application/json": components["schemas"]["PageOfSaleView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    eventCreate: {
+    saleCreate: {
         parameters: {
             header?: {
                 "Idempotency-Key"?: string;
@@ -6070,19 +6070,19 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewEvent"];
+                "application/json": components["schemas"]["NewSale"];
             };
         };
         responses: {
             201: {
                 content: {
-                    "application/json": components["schemas"]["EventView"];
+                    "application/json": components["schemas"]["SaleView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    eventReportReceiptKeys: {
+    releaseReportReceiptKeys: {
         responses: {
             200: {
                 content: {
@@ -6094,7 +6094,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventOne: {
+    saleOne: {
         parameters: {
             path: {
                 id: string;
@@ -6103,13 +6103,13 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventView"];
+                    "application/json": components["schemas"]["SaleView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    eventDelete: {
+    saleDelete: {
         parameters: {
             path: {
                 id: string;
@@ -6121,7 +6121,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventChange: {
+    saleChange: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6132,19 +6132,19 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["EventChange"];
+                "application/json": components["schemas"]["SalePatch"];
             };
         };
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventView"];
+                    "application/json": components["schemas"]["SaleView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    eventReportAdmissions: {
+    releaseReportAdmissions: {
         parameters: {
             path: {
                 id: string;
@@ -6321,7 +6321,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventReportAudit: {
+    releaseReportAudit: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6380,7 +6380,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventClose: {
+    saleClose: {
         parameters: {
             path: {
                 id: string;
@@ -6389,16 +6389,16 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventView"];
+                    "application/json": components["schemas"]["SaleView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    eventReportEntries: {
+    releaseReportEntries: {
         parameters: {
             query?: {
-                outcome?: "ADMITTED" | "WAITING" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "EVENT_NOT_OPEN" | "EVENT_CLOSED" | null;
+                outcome?: "ADMITTED" | "WAITING" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "SALE_NOT_OPEN" | "SALE_CLOSED" | null;
                 page?: number;
                 size?: number;
                 after?: string | null;
@@ -6481,7 +6481,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventExclude: {
+    saleExclude: {
         parameters: {
             path: {
                 id: string;
@@ -6499,7 +6499,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventReadmit: {
+    saleReadmit: {
         parameters: {
             path: {
                 id: string;
@@ -6512,7 +6512,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventReportHolders: {
+    releaseReportHolders: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6534,7 +6534,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventReportLots: {
+    releaseReportLots: {
         parameters: {
             path: {
                 id: string;
@@ -6549,7 +6549,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventReportLotReceipt: {
+    releaseReportLotReceipt: {
         parameters: {
             path: {
                 id: string;
@@ -6564,7 +6564,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventOpen: {
+    saleOpen: {
         parameters: {
             path: {
                 id: string;
@@ -6573,13 +6573,13 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventView"];
+                    "application/json": components["schemas"]["SaleView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    eventReportOutcomes: {
+    releaseReportOutcomes: {
         parameters: {
             path: {
                 id: string;
@@ -6594,7 +6594,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventPause: {
+    salePause: {
         parameters: {
             path: {
                 id: string;
@@ -6603,7 +6603,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventView"];
+                    "application/json": components["schemas"]["SaleView"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -6654,7 +6654,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventResume: {
+    saleResume: {
         parameters: {
             path: {
                 id: string;
@@ -6663,7 +6663,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventView"];
+                    "application/json": components["schemas"]["SaleView"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -6684,7 +6684,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventReportStatistics: {
+    releaseReportStatistics: {
         parameters: {
             path: {
                 id: string;
@@ -6708,7 +6708,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventStory"];
+                    "application/json": components["schemas"]["SaleStory"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -6728,13 +6728,13 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventStory"];
+                    "application/json": components["schemas"]["SaleStory"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    eventReportWinners: {
+    releaseReportWinners: {
         parameters: {
             query?: {
                 page?: number;
@@ -6857,7 +6857,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    eventWriteOff: {
+    saleWriteOff: {
         parameters: {
             query?: {
                 productId?: string | null;
@@ -6877,7 +6877,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["EventView"];
+                    "application/json": components["schemas"]["SaleView"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -9128,7 +9128,7 @@ export interface operations {
             query?: {
                 from?: string | null;
                 until?: string | null;
-                eventId?: string | null;
+                saleId?: string | null;
                 limit?: number;
             };
         };

@@ -128,7 +128,7 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
  * the shop is closed.
  */
 function Releases({ during: { from, until } }: { during: Closure }) {
-  const all = useLoaded(apiPath("/api/events", { size: 100 })).data?.content ?? [];
+  const all = useLoaded(apiPath("/api/sales", { size: 100 })).data?.content ?? [];
   const names = all
     .filter(({ status }) => status !== "CLOSED")
     .filter((it) => Date.parse(it.startsAt) < Date.parse(until))

@@ -1,4 +1,4 @@
-import type { SaleEvent, Api } from "../common/api";
+import type { Sale, Api } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
 import { deadline, longDay, money, number } from "../common/format";
@@ -11,7 +11,7 @@ import { Figure } from "./Fact";
 import { useMoneyTasks, usePaymentFaults } from "./order/PaymentsPage";
 import { useInvoiceTasks } from "./invoice/InvoicesPage";
 import paths from "./paths.json";
-import { EventState } from "./release/EventState";
+import { SaleState } from "./release/SaleState";
 import { sumOf } from "./release/sumOf";
 import { Rows } from "./Rows";
 import { Section } from "./Section";
@@ -26,7 +26,7 @@ const words = text.today;
 /** The first page: what was sold, and what staff have to do. */
 export function TodayPage() {
   const today = useLoaded("/api/today", every(10_000));
-  const events = useLoaded(CURRENT_SALES, every(10_000)).data?.content;
+  const sales = useLoaded(CURRENT_SALES, every(10_000)).data?.content;
   return (
     <Board
       title={text.areas.overview}
@@ -42,8 +42,8 @@ export function TodayPage() {
       )}
       <Sales today={today.data} />
       <ToPack orders={today.data?.inShop} />
-      <ToDecide events={events} />
-      <NextEvents events={events} />
+      <ToDecide sales={sales} />
+      <NextSales sales={sales} />
       {may("stock") && <LowStock />}
     </Board>
   );
@@ -51,8 +51,8 @@ export function TodayPage() {
 
 /** Leads to the work that the member's role does most. */
 function MainAction() {
-  const [href, label] = may("events")
-    ? [paths.newEvent, text.planEvent]
+  const [href, label] = may("sales")
+    ? [paths.newSale, text.planSale]
     : may("customers")
       ? [paths.customers, words.findCustomer]
       : [paths.packing, text.startPacking];
@@ -117,7 +117,7 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
 );
 
 /** Lists what is waiting for a decision by staff, limited to what this member's role can decide. */
-function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
+function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   const pace = every(15_000);
   const returns = useLoaded(apiPath("/api/withdrawals", { awaited: true, size: 1 }), pace);
   const shortages = useLoaded("/api/products/shortages", pace);
@@ -150,12 +150,12 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
   if (shortages.data?.length) {
     items.push([paths.counter, text.counter.winesShort({ count: shortages.data.length })]);
   }
-  for (const event of may("events") ? (events ?? []) : []) {
-    const { id, name, status, ballot } = event;
-    const href = `${paths.events}/${id}`;
+  for (const sale of may("sales") ? (sales ?? []) : []) {
+    const { id, name, status, ballot } = sale;
+    const href = `${paths.sales}/${id}`;
     if (status === "PAUSED") items.push([href, words.paused({ name })]);
     if (status === "CLOSED") continue;
-    if (itemsOf(event).some((it) => it.missing)) items.push([href, words.short({ name })]);
+    if (itemsOf(sale).some((it) => it.missing)) items.push([href, words.short({ name })]);
     if (ballot?.stage === "REVIEW" || ballot?.stage === "AWAITING_BEACON") {
       items.push([href, `${name}${text.colon} ${text.ballot.stages[ballot.stage]}`]);
     }
@@ -239,30 +239,30 @@ function LowStock() {
   );
 }
 
-function NextEvents({ events }: { events: SaleEvent[] | undefined }) {
-  const coming = byDeadline(events ?? []);
+function NextSales({ sales }: { sales: Sale[] | undefined }) {
+  const coming = byDeadline(sales ?? []);
   return (
     <Section
-      title={text.nextEvents}
+      title={text.nextSales}
       span={6}
-      aside={may("events") && <a href="/console/events">{text.all}</a>}
+      aside={may("sales") && <a href="/console/sales">{text.all}</a>}
     >
       <ul class="stack">
-        {coming.map(({ event, deadline: next }) => (
+        {coming.map(({ sale, deadline: next }) => (
           <li class="row">
-            {may("events") ? <a href={`/console/events/${event.id}`}>{event.name}</a> : event.name}
-            <EventState of={event} />
+            {may("sales") ? <a href={`/console/sales/${sale.id}`}>{sale.name}</a> : sale.name}
+            <SaleState of={sale} />
             <span>{deadlineText(next)}</span>
             <span class="soft">
               {text.leftOf({
-                left: sumOf(itemsOf(event), "remaining"),
-                all: sumOf(itemsOf(event), "quantity"),
+                left: sumOf(itemsOf(sale), "remaining"),
+                all: sumOf(itemsOf(sale), "quantity"),
               })}
             </span>
           </li>
         ))}
       </ul>
-      {events && coming.length === 0 && <p class="soft">{text.noEvents}</p>}
+      {sales && coming.length === 0 && <p class="soft">{text.noSales}</p>}
     </Section>
   );
 }

@@ -12,7 +12,7 @@ export type SagaAction = Preview["action"];
 export type Summary = Api["SagaSummary"];
 export type Outcome = Exclude<keyof Api["Minute"], "at">;
 
-export type EventItem = Api["EventItem"];
+export type SaleItem = Api["SaleItem"];
 export type ReviewGroup = Api["ReviewGroup"];
 export type Today = Api["Today"];
 export type FoundCustomer = Api["FoundCustomer"];

@@ -40,10 +40,10 @@ import { TransfersPage } from "./order/TransfersPage";
 import paths from "./paths.json";
 import { PriceChangePage } from "./prices/PriceChangePage";
 import { PriceChangesPage } from "./prices/PriceChangesPage";
-import { EventPage } from "./release/EventPage";
-import { EventsPage } from "./release/EventsPage";
+import { SalePage } from "./release/SalePage";
+import { SalesPage } from "./release/SalesPage";
 import { ChangePlanPage, NewPlanPage } from "./release/PlanPage";
-import { SalesPage } from "./reports/SalesPage";
+import { SalesReportPage } from "./reports/SalesReportPage";
 import { VatPage } from "./reports/VatPage";
 import { may, type Area } from "./staff";
 import { ContentSettingsPage } from "./settings/ContentSettingsPage";
@@ -91,10 +91,10 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   invoices: ["invoices", InvoicesPage],
   orders: ["orders", OrdersPage],
   order: ["orders", OrderPage],
-  events: ["events", EventsPage],
-  newEvent: ["events", NewPlanPage],
-  eventPlan: ["events", ChangePlanPage],
-  event: ["events", EventPage],
+  sales: ["sales", SalesPage],
+  newSale: ["sales", NewPlanPage],
+  salePlan: ["sales", ChangePlanPage],
+  sale: ["sales", SalePage],
   allocations: ["allocations", AllocationsPage],
   newAllocation: ["allocations", NewAllocationPage],
   allocation: ["allocations", AllocationPage],
@@ -111,7 +111,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   wineTerms: ["wineTerms", TermsPage],
   coupons: ["coupons", CouponsPage],
   discountCodes: ["discountCodes", DiscountCodesPage],
-  sales: ["sales", SalesPage],
+  salesReport: ["salesReport", SalesReportPage],
   vat: ["vat", VatPage],
   opening: ["opening", OpeningPage],
   settings: ["settings", ShopSettingsPage],
@@ -135,7 +135,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
 function NotFoundPage() {
   // Accounting has no tasks of the day, so its first page is the sales report.
   const isFirstPage = url.use().pathname === paths.overview;
-  useEffect(() => void (isFirstPage && go(paths.sales, "replace")), [isFirstPage]);
+  useEffect(() => void (isFirstPage && go(paths.salesReport, "replace")), [isFirstPage]);
   return isFirstPage ? null : <Board title={text.notFound} />;
 }
 

@@ -31,7 +31,7 @@ const MENU = {
     wineTerms: ["PUT /api/products/terms/own"],
   },
   releases: {
-    events: ["POST /api/events"],
+    sales: ["POST /api/sales"],
     allocations: ["GET /api/allocations"],
   },
   customers: {
@@ -44,7 +44,7 @@ const MENU = {
     mails: ["GET /api/notifications"],
   },
   finances: {
-    sales: ["GET /api/reports/sales"],
+    salesReport: ["GET /api/reports/sales"],
     vat: ["GET /api/reports/vat"],
     payments: ["GET /api/payments/statement"],
     transfers: ["POST /api/orders/{id}/money-entries", "GET /api/payments/statement"],

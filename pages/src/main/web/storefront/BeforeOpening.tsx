@@ -9,7 +9,7 @@ import { Welcome } from "./shelf/Welcome";
  * Matches the pages that sell wine, which visitors cannot see before the opening. The other pages
  * stay available, so that staff can sign in and visitors can read the terms.
  */
-const SELLING = /^\/($|products|events|allocations|basket|coupons)/;
+const SELLING = /^\/($|products|sales|allocations|basket|coupons)/;
 
 /** Shows staff the shop as it will be, and tells visitors that it opens soon. */
 export function BeforeOpening({ children }: { children: ComponentChildren }) {

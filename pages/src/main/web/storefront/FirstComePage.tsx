@@ -2,7 +2,7 @@ import { messages } from "../messages";
 import { releaseTexts } from "../messages/later";
 import { Page } from "../common/Page";
 
-/** Explains how sale events are sold. */
+/** Explains how sales are sold. */
 export function FirstComePage() {
   const text = releaseTexts.firstCome;
   return (
@@ -14,7 +14,7 @@ export function FirstComePage() {
           <p>{detail}</p>
         </section>
       ))}
-      <a class="button" href="/events">
+      <a class="button" href="/sales">
         {messages.layout.releases}
       </a>
     </Page>

@@ -16,7 +16,7 @@ const text = messages.layout;
 /** An entry is marked as the current one on the paths that its `pages` match. */
 const MENU = [
   { label: text.wines, href: "/", pages: /^\/($|products)/ },
-  { label: text.releases, href: "/events", pages: /^\/events/ },
+  { label: text.releases, href: "/sales", pages: /^\/sales/ },
   { label: text.orders, href: "/orders", pages: /^\/orders/ },
 ];
 

@@ -13,7 +13,7 @@ type Props = {
   children?: ComponentChildren;
 };
 
-/** The customer's status in an order or a sale event. A page has at most one. */
+/** The customer's status in an order or a sale. A page has at most one. */
 export function StatusPanel({ title, settled = false, hasFields = false, children }: Props) {
   useEffect(() => announce(title), [title]);
   return (

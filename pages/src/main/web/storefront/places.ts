@@ -2,7 +2,7 @@ const KEY = "places";
 
 const read = () => new Set<string>(JSON.parse(localStorage.getItem(KEY) ?? "[]"));
 
-/** Whether this browser has entered this sale event or campaign. Most visitors have not, and need
+/** Whether this browser has entered this sale or campaign. Most visitors have not, and need
  * no request for their entry. */
 export const mayHavePlace = (id: string) => read().has(id);
 

@@ -46,12 +46,12 @@ type ItemProps = Props & { item: AllocationItem };
 
 /** An allocation: its list, who took what, and what staff can do. */
 export function AllocationPage({ id }: { id: string }) {
-  const path = apiPath("/api/events/{id}/allocations", { id });
+  const path = apiPath("/api/sales/{id}/allocations", { id });
   const loaded = useLoaded(apiPath("/api/allocations/{id}", { id }), ({ status }) =>
     status === "ALLOTTING" ? 500 : 5_000,
   );
-  // Only the sale event says whether the allocation was cancelled.
-  const event = useLoaded(apiPath("/api/events/{id}", { id }), ({ cancellationMessage }) =>
+  // Only the sale says whether the allocation was cancelled.
+  const sale = useLoaded(apiPath("/api/sales/{id}", { id }), ({ cancellationMessage }) =>
     cancellationMessage ? undefined : 5_000,
   );
   const shares = useLoaded(path, () => 15_000);
@@ -64,7 +64,7 @@ export function AllocationPage({ id }: { id: string }) {
 
   const words = text.allocation;
   const { productId } = item;
-  const reload = () => Promise.all([loaded.reload(), event.reload(), shares.reload()]);
+  const reload = () => Promise.all([loaded.reload(), sale.reload(), shares.reload()]);
   const hasEditor = isRunning(it) && (isEditing || shares.data?.length === 0);
   const names = new Map(shares.data?.map(({ customerId, name }) => [customerId, name]));
 
@@ -75,12 +75,12 @@ export function AllocationPage({ id }: { id: string }) {
       action={
         <Actions
           allocation={it}
-          canCancel={!!event.data && !event.data.cancellationMessage}
+          canCancel={!!sale.data && !sale.data.cancellationMessage}
           reload={reload}
         />
       }
     >
-      {event.data?.cancellationMessage && <CancellationProgress of={id} />}
+      {sale.data?.cancellationMessage && <CancellationProgress of={id} />}
       <ItemTable
         items={itemsOf(it)}
         chosen={item}
@@ -153,7 +153,7 @@ export function AllocationPage({ id }: { id: string }) {
         key={`log ${productId}`}
         title={text.log}
         aside={itemsOf(it).length > 1 && <WineTitle id={productId} />}
-        path={apiPath("/api/events/{id}/allocations/log", { id, productId, size: 20 })}
+        path={apiPath("/api/sales/{id}/allocations/log", { id, productId, size: 20 })}
         idOf={({ number }) => String(number)}
         columns={[
           { title: text.at, cell: ({ at }) => `${day(at)} ${time(at)}` },
@@ -237,7 +237,7 @@ function Summary({ allocation, item, reload }: ItemProps) {
 function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean }) {
   const words = text.allocation;
   const send = (action: "open" | "close") => async () => {
-    await call("POST", apiPath(`/api/events/{id}/${action}`, { id: allocation.id }));
+    await call("POST", apiPath(`/api/sales/{id}/${action}`, { id: allocation.id }));
     await reload();
   };
   return (
@@ -273,7 +273,7 @@ function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean
       )}
       <DeleteButton
         name={allocation.name}
-        path={apiPath("/api/events/{id}", { id: allocation.id })}
+        path={apiPath("/api/sales/{id}", { id: allocation.id })}
         detail={text.undo.allocation}
         list={paths.allocations}
       />
@@ -291,7 +291,7 @@ function Changes({ allocation, item, reload }: ItemProps) {
       ...(fields["endsAt"] !== minuteOf(endsAt) && { endsAt: instantOf(fields["endsAt"]!) }),
       ...(Number(fields["quantity"]) !== quantity && { quantity: Number(fields["quantity"]) }),
     };
-    await call("PATCH", apiPath("/api/events/{id}", { id, productId }), { body });
+    await call("PATCH", apiPath("/api/sales/{id}", { id, productId }), { body });
     await reload();
   };
   return (
@@ -304,7 +304,7 @@ function Changes({ allocation, item, reload }: ItemProps) {
           isCumulative
           action={async ({ email, quantity }: Fields<"email" | "quantity">) => {
             const body = { email, quantity: Number(quantity) };
-            await postOnce(apiPath("/api/events/{id}/allocations/grants", { id, productId }), body);
+            await postOnce(apiPath("/api/sales/{id}/allocations/grants", { id, productId }), body);
             await reload();
           }}
         >
@@ -368,7 +368,7 @@ function SharedChanges({ allocation, reload }: Props) {
         button={text.save}
         done={words.messageSaved}
         action={async ({ message }) => {
-          await call("PATCH", apiPath("/api/events/{id}", { id }), {
+          await call("PATCH", apiPath("/api/sales/{id}", { id }), {
             body: { message: message || null },
           });
           await reload();
@@ -382,7 +382,7 @@ function SharedChanges({ allocation, reload }: Props) {
           button={text.save}
           done={text.saved}
           action={async (fields) => {
-            await call("PATCH", apiPath("/api/events/{id}", { id }), {
+            await call("PATCH", apiPath("/api/sales/{id}", { id }), {
               body: { waysToPay: methodsOf(fields) },
             });
             await reload();

@@ -15,11 +15,11 @@ export const leftoverOf = (chosen: string): Allocation["leftover"] =>
  */
 export function LeftoverChoice({ of: allocation }: { of?: AllocationItem }) {
   const id = useId();
-  const events = useLoaded(allocation && apiPath("/api/events", { size: 100 }));
-  const releases = (events.data?.content ?? []).filter(
-    (event) =>
-      !event.ballot &&
-      itemsOf(event).some((it) => it.productId === allocation?.productId && it.status !== "CLOSED"),
+  const sales = useLoaded(allocation && apiPath("/api/sales", { size: 100 }));
+  const releases = (sales.data?.content ?? []).filter(
+    (sale) =>
+      !sale.ballot &&
+      itemsOf(sale).some((it) => it.productId === allocation?.productId && it.status !== "CLOSED"),
   );
   const chosen = allocation?.leftover.targetReleaseId ?? allocation?.leftover.to ?? "STAFF";
   const words = text.allocation;

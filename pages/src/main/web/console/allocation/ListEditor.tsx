@@ -56,14 +56,14 @@ export function ListEditor({ allocation, shares, saved }: Props) {
   const suggest = async ({ months, perCustomer }: Record<string, string>) => {
     const query = { months: Number(months), perCustomer: Number(perCustomer) };
     const { rows } = await get(
-      apiPath("/api/events/{id}/allocations/suggestion", { id: allocation.id, ...query }),
+      apiPath("/api/sales/{id}/allocations/suggestion", { id: allocation.id, ...query }),
     );
     const lines = rows.map((it) => `${lineOf(it)}\t${money(it.spent)}`);
     setList((wines > 1 ? rows.map(lineOf) : [words.suggestedHeader, ...lines]).join("\n"));
   };
 
   const takeFile = async ({ query, body, headers }: ChosenFile) => {
-    const preview = apiPath("/api/events/{id}/allocations/preview", {
+    const preview = apiPath("/api/sales/{id}/allocations/preview", {
       id: allocation.id,
       ...query,
     });
@@ -92,7 +92,7 @@ export function ListEditor({ allocation, shares, saved }: Props) {
         </div>
         <FileImport
           columnsPath={(query) =>
-            apiPath("/api/events/{id}/allocations/columns", { id: allocation.id, ...query })
+            apiPath("/api/sales/{id}/allocations/columns", { id: allocation.id, ...query })
           }
           label={words.upload}
           hint={words.uploadHint}
@@ -151,7 +151,7 @@ function useChecked(id: string, list: string, round: number) {
       try {
         const { rows } = await call(
           "POST",
-          apiPath("/api/events/{id}/allocations/preview", { id }),
+          apiPath("/api/sales/{id}/allocations/preview", { id }),
           {
             body: list,
             headers: CSV,
@@ -197,7 +197,7 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
     // The list is sent as text, because as JSON a list that passed the preview could be too large
     // for a request.
     const body = good.map(lineOf).join("\n");
-    await call("PUT", apiPath("/api/events/{id}/allocations", { id: allocation.id }), {
+    await call("PUT", apiPath("/api/sales/{id}/allocations", { id: allocation.id }), {
       body,
       headers: CSV,
     });

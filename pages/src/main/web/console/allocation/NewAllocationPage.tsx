@@ -27,7 +27,7 @@ export function NewAllocationPage() {
   const words = text.allocation;
   const plan = async (fields: Record<string, string>) => {
     const { startsAt, endsAt, leftover, message } = fields;
-    const { id } = await postOnce("/api/events", {
+    const { id } = await postOnce("/api/sales", {
       kind: "ALLOCATION",
       name: await nameOf(typed),
       items: typed.items

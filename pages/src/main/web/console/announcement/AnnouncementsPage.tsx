@@ -15,7 +15,7 @@ import { DraftForm } from "./DraftForm";
 import { proposalFor } from "./proposal";
 
 async function loadProposal(sale: string) {
-  const { name, productId } = await get(apiPath("/api/events/{id}", { id: sale }));
+  const { name, productId } = await get(apiPath("/api/sales/{id}", { id: sale }));
   return proposalFor(name, await get(apiPath("/api/products/{id}", { id: productId })));
 }
 
@@ -33,7 +33,7 @@ export function AnnouncementsPage() {
       <Section title={words.write} span={5}>
         <p class="soft">{words.writeDetail}</p>
         <DraftForm
-          draft={sale ? { eventId: sale, ...proposal } : {}}
+          draft={sale ? { saleId: sale, ...proposal } : {}}
           button={words.next}
           save={async (draft) => {
             const { id } = await postOnce("/api/announcements", draft);

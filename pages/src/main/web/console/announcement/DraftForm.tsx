@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
@@ -34,7 +34,7 @@ type Props = {
 
 /** The form in which staff choose what an announcement is about, what it says, and who gets it. */
 export function DraftForm({ draft, button, isMain = true, save, onEdit }: Props) {
-  const [about, setAbout] = useState(draft.eventId ?? WINES);
+  const [about, setAbout] = useState(draft.saleId ?? WINES);
   const [wines, setWines] = useState(draft.productIds ?? []);
   const { isBusy, problem, run } = useAction();
   const words = text.announcement;
@@ -54,7 +54,7 @@ export function DraftForm({ draft, button, isMain = true, save, onEdit }: Props)
       save({
         subject: textOf("subject"),
         message: textOf("message"),
-        ...(about === WINES ? { productIds } : { eventId: about }),
+        ...(about === WINES ? { productIds } : { saleId: about }),
         ...(fields["groupId"] && { groupId: fields["groupId"] }),
       }),
     );
@@ -110,10 +110,10 @@ function Texts({ draft, in: it }: { draft: Props["draft"]; in: Language }) {
 }
 
 function SaleChoice({ chosen, choose }: { chosen: string; choose: (about: string) => void }) {
-  const releases = useLoaded(apiPath("/api/events", { size: 100 })).data?.content ?? [];
+  const releases = useLoaded(apiPath("/api/sales", { size: 100 })).data?.content ?? [];
   const allocations = useLoaded(apiPath("/api/allocations", { size: 100 })).data?.content ?? [];
   const words = text.announcement;
-  const options = (sales: (SaleEvent | Allocation)[]) =>
+  const options = (sales: (Sale | Allocation)[]) =>
     sales
       .filter(
         ({ id, status }) =>
@@ -134,7 +134,7 @@ function SaleChoice({ chosen, choose }: { chosen: string; choose: (about: string
         onChange={({ currentTarget }) => choose(currentTarget.value)}
       >
         <option value={WINES}>{words.someWines}</option>
-        <optgroup label={text.areas.events}>{options(releases)}</optgroup>
+        <optgroup label={text.areas.sales}>{options(releases)}</optgroup>
         <optgroup label={text.areas.allocations}>{options(allocations)}</optgroup>
       </select>
     </div>

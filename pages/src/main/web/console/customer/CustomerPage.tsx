@@ -53,7 +53,7 @@ export function CustomerPage({ id }: { id: string }) {
       {isUnconfirmed && <p class="notice warning">{words.unconfirmedDetail}</p>}
       {member?.unclaimed && <Unclaimed of={member} />}
       {problem && <FormerContact of={id} />}
-      <Events of={id} />
+      <Participations of={id} />
       {member && <CustomerRecord of={member} loaded={record} />}
       <Rows
         // A new key renders the list afresh. Otherwise the order that was just placed would wait
@@ -122,35 +122,35 @@ function Line({ of: line }: { of: Saga["lines"][number] }) {
   );
 }
 
-function Events({ of }: { of: string }) {
-  const { data, isAway } = useLoaded(apiPath("/api/customers/{id}/events", { id: of }), () => PACE);
+function Participations({ of }: { of: string }) {
+  const { data, isAway } = useLoaded(apiPath("/api/customers/{id}/participations", { id: of }), () => PACE);
   return (
-    <Section title={words.events} span={8}>
+    <Section title={words.sales} span={8}>
       <ul class="stories">
-        {data?.map((event) => (
-          <Event key={event.eventId} event={event} />
+        {data?.map((participation) => (
+          <ParticipationSummary key={participation.saleId} participation={participation} />
         ))}
       </ul>
       {isAway && <p role="status">{text.partAway}</p>}
-      {data?.length === 0 && <p class="soft">{words.noEvents}</p>}
+      {data?.length === 0 && <p class="soft">{words.noSales}</p>}
     </Section>
   );
 }
 
-function Event({ event }: { event: Participation }) {
-  const { eventId, name, opensAt, endsAt, share, requested, cancellationMessage, isOver } = event;
-  const steps = stepsOf(event);
-  const area = share ? "allocations" : "events";
-  const [verdict, look] = verdictOf(event);
+function ParticipationSummary({ participation }: { participation: Participation }) {
+  const { saleId, name, opensAt, endsAt, share, requested, cancellationMessage, isOver } = participation;
+  const steps = stepsOf(participation);
+  const area = share ? "allocations" : "sales";
+  const [verdict, look] = verdictOf(participation);
   const isUntouched = share && share.quantity > 0 && !share.declined && steps.length === 0;
   const wasAbsent = !share && steps.length === 0;
   return (
     <li class={wasAbsent ? "soft" : ""}>
       <div class="row">
-        <h3>{may(area) ? <a href={`/console/${area}/${eventId}`}>{name}</a> : name}</h3>
+        <h3>{may(area) ? <a href={`/console/${area}/${saleId}`}>{name}</a> : name}</h3>
         <span class={`badge ${look}`}>{verdict}</span>
         <span class="soft">
-          {words.opened({ at: `${longDay(opensAt)} ${time(opensAt)}`, units: event.quantity })}
+          {words.opened({ at: `${longDay(opensAt)} ${time(opensAt)}`, units: participation.quantity })}
         </span>
       </div>
       {share && !share.removed && (
@@ -165,7 +165,7 @@ function Event({ event }: { event: Participation }) {
           {story} {order && <OrderLink id={order.id} />}
         </p>
       ))}
-      {requested > 0 && <p>{words.request({ requested, granted: event.granted, isOver })}</p>}
+      {requested > 0 && <p>{words.request({ requested, granted: participation.granted, isOver })}</p>}
       {cancellationMessage && <p>{words.saleCancelled({ message: cancellationMessage })}</p>}
     </li>
   );

@@ -59,21 +59,21 @@ export function storyOf(order: Order): string {
 const during = ({ opensAt }: Participation, at: string, format = seconds) =>
   isSameDay(at, opensAt) ? format(at) : `${day(at)} ${format(at)}`;
 
-function storyOfAttempt(event: Participation, { result, at, position, lastSoldAt }: Attempt) {
+function storyOfAttempt(participation: Participation, { result, at, position, lastSoldAt }: Attempt) {
   // If the last bottle was sold in the same second as this attempt, the time is shown with
   // milliseconds, so that it is clear which came first.
   const format = lastSoldAt && seconds(lastSoldAt) === seconds(at) ? milliseconds : seconds;
-  const came = during(event, at, format);
+  const came = during(participation, at, format);
   switch (result) {
     case "SOLD_OUT":
-      return `${words.soldOut({ at: came })} ${lastSoldAt ? words.lastSold({ at: during(event, lastSoldAt, format) }) : ""}`;
+      return `${words.soldOut({ at: came })} ${lastSoldAt ? words.lastSold({ at: during(participation, lastSoldAt, format) }) : ""}`;
     case "WAITING":
       return words.onWaitlist({ at: came, place: ordinal(position!) });
     case "NOT_SERVED":
       return words.notServed({ at: came, place: ordinal(position!) });
-    case "EVENT_NOT_OPEN":
-      return Date.parse(at) < Date.parse(event.opensAt)
-        ? words.tooEarly({ at: came, opening: seconds(event.opensAt) })
+    case "SALE_NOT_OPEN":
+      return Date.parse(at) < Date.parse(participation.opensAt)
+        ? words.tooEarly({ at: came, opening: seconds(participation.opensAt) })
         : words.notOpen({ at: came });
     default:
       return words.attempts[result]({ at: came });
@@ -81,12 +81,12 @@ function storyOfAttempt(event: Participation, { result, at, position, lastSoldAt
 }
 
 /** Attempts and orders, oldest first. */
-export function stepsOf(event: Participation): { story: string; order?: Order }[] {
+export function stepsOf(participation: Participation): { story: string; order?: Order }[] {
   return [
-    ...event.attempts.map((it) => ({ at: it.at, story: storyOfAttempt(event, it) })),
-    ...event.orders.map((order) => ({
+    ...participation.attempts.map((it) => ({ at: it.at, story: storyOfAttempt(participation, it) })),
+    ...participation.orders.map((order) => ({
       at: order.placedAt,
-      story: `${words.gotBottles({ at: during(event, order.placedAt), units: bottlesIn([order]) })} ${storyOf(order)}`,
+      story: `${words.gotBottles({ at: during(participation, order.placedAt), units: bottlesIn([order]) })} ${storyOf(order)}`,
       order,
     })),
   ].toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at));
@@ -96,14 +96,14 @@ const bottlesIn = (orders: Order[]) =>
   orders.flatMap(({ lines }) => lines).reduce((sum, { quantity }) => sum + quantity, 0);
 
 /** The short answer to "Do I get a bottle?". */
-export function verdictOf(event: Participation): [label: string, look: string] {
-  const bottles = (look: string) => bottlesIn(event.orders.filter((it) => lookOf(it) === look));
+export function verdictOf(participation: Participation): [label: string, look: string] {
+  const bottles = (look: string) => bottlesIn(participation.orders.filter((it) => lookOf(it) === look));
   if (bottles("warning") > 0)
     return [words.verdicts.toPay({ units: bottles("warning") }), "warning"];
   if (bottles("success") > 0)
     return [words.verdicts.bought({ units: bottles("success") }), "success"];
-  if (event.attempts.some(({ result }) => result === "WAITING")) {
+  if (participation.attempts.some(({ result }) => result === "WAITING")) {
     return [text.entryOutcomes.WAITING, "warning"];
   }
-  return event.isOver ? [words.verdicts.none, "ended"] : [words.verdicts.noneYet, ""];
+  return participation.isOver ? [words.verdicts.none, "ended"] : [words.verdicts.noneYet, ""];
 }

@@ -3,7 +3,7 @@ import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field } from "../../common/Field";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import type { EventItem } from "../api";
+import type { SaleItem } from "../api";
 import { OrderLink } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Since } from "../Since";
@@ -14,7 +14,7 @@ import { CustomerLink } from "../customer/CustomerLink";
  * Lists the customers who asked for more bottles. After the sale's end, staff can grant the
  * allocation requests that are still open.
  */
-export function AllocationRequests({ of, item }: { of: string; item: EventItem }) {
+export function AllocationRequests({ of, item }: { of: string; item: SaleItem }) {
   const { productId } = item;
   const wine = useLoaded(apiPath("/api/products/{id}", { id: productId }), () => 5_000);
   const left = wine.data?.available;
@@ -22,7 +22,7 @@ export function AllocationRequests({ of, item }: { of: string; item: EventItem }
     <Rows
       title={text.allocationRequests}
       span={7}
-      path={apiPath("/api/events/{id}/allocation-requests", { id: of, productId, size: 100 })}
+      path={apiPath("/api/sales/{id}/allocation-requests", { id: of, productId, size: 100 })}
       idOf={({ id }) => id}
       columns={[
         { title: text.since, cell: ({ requestedAt }) => <Since at={requestedAt} /> },
@@ -46,7 +46,7 @@ export function AllocationRequests({ of, item }: { of: string; item: EventItem }
                     update(
                       await call(
                         "POST",
-                        apiPath("/api/events/{id}/allocation-requests/{allocationRequestId}/grant", {
+                        apiPath("/api/sales/{id}/allocation-requests/{allocationRequestId}/grant", {
                           id: of,
                           productId,
                           allocationRequestId: id,

@@ -1,4 +1,4 @@
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { day, time } from "../../common/format";
@@ -8,23 +8,23 @@ import { Fact, Figure } from "../Fact";
 import { Section } from "../Section";
 import { text } from "../text";
 
-type Props = { event: SaleEvent; ballot: NonNullable<SaleEvent["ballot"]> };
+type Props = { sale: Sale; ballot: NonNullable<Sale["ballot"]> };
 
 const TIMES = ["startsAt", "entriesUntil", "listClosesAt", "drawAt", "endsAt"] as const;
 
 /** Says what a ballot is waiting for, and offers its list and its result once they are published. */
-export function Ballot({ event, ballot }: Props) {
-  const { id } = event;
+export function Ballot({ sale, ballot }: Props) {
+  const { id } = sale;
   const { stage, entries, beacon, winsMax, listHash } = ballot;
   const { problem, run } = useAction();
   const words = text.ballot;
-  const times = { ...event, ...ballot };
+  const times = { ...sale, ...ballot };
   const file = (name: "lots" | "admissions", label: string) => (
     <button
       class="button"
       type="button"
       onClick={() =>
-        void run(() => download(apiPath(`/api/events/{id}/${name}`, { id }), `${name}.ndjson`))
+        void run(() => download(apiPath(`/api/sales/{id}/${name}`, { id }), `${name}.ndjson`))
       }
     >
       {label}
@@ -38,7 +38,7 @@ export function Ballot({ event, ballot }: Props) {
             <Figure name={words.entries} value={entries} />
             {winsMax && <Figure name={words.winsMax} value={winsMax} />}
           </dl>
-          {event.status !== "CLOSED" && (
+          {sale.status !== "CLOSED" && (
             <p role="status" class={stage === "AWAITING_BEACON" ? "notice warning" : "notice"}>
               {words.next[stage]}
             </p>

@@ -27,7 +27,7 @@ export const CancelSaleButton = ({ of, productId, title, detail, reload }: Props
     keep={text.keep}
     class="danger"
     action={async (body: Fields<"message">) => {
-      await call("POST", apiPath("/api/events/{id}/cancellation", { id: of, productId }), { body });
+      await call("POST", apiPath("/api/sales/{id}/cancellation", { id: of, productId }), { body });
       await reload();
     }}
   >
@@ -50,7 +50,7 @@ export function CancelWine(props: Required<Pick<Props, "of" | "productId" | "rel
  */
 export function CancellationProgress({ of, productId }: Pick<Props, "of" | "productId">) {
   const { data } = useLoaded(
-    apiPath("/api/events/{id}/cancellation", { id: of, productId }),
+    apiPath("/api/sales/{id}/cancellation", { id: of, productId }),
     (it) => (it.finished ? undefined : 1_000),
   );
   if (!data) return null;

@@ -1,4 +1,4 @@
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { number } from "../../common/format";
 import { itemsOf } from "../../common/sales";
@@ -14,8 +14,8 @@ const PACE = 5_000;
 
 /** Compares the counters in Redis and in PostgreSQL for each release that is running. */
 export function ReleaseCounters() {
-  const events = useLoaded(apiPath("/api/events", { size: 100 }), () => PACE).data?.content;
-  const running = events?.filter(
+  const sales = useLoaded(apiPath("/api/sales", { size: 100 }), () => PACE).data?.content;
+  const running = sales?.filter(
     ({ status, ballot }) => !ballot && status !== "SCHEDULED" && status !== "CLOSED",
   );
   return (
@@ -31,9 +31,9 @@ export function ReleaseCounters() {
   );
 }
 
-function Comparison({ of: event, productId }: { of: SaleEvent; productId: string }) {
-  const { id, name } = event;
-  const audit = useLoaded(apiPath("/api/events/{id}/audit", { id, productId }), () => PACE).data;
+function Comparison({ of: sale, productId }: { of: Sale; productId: string }) {
+  const { id, name } = sale;
+  const audit = useLoaded(apiPath("/api/sales/{id}/audit", { id, productId }), () => PACE).data;
   if (!audit) return null;
   return (
     <Section
@@ -41,7 +41,7 @@ function Comparison({ of: event, productId }: { of: SaleEvent; productId: string
         <>
           {text.counters}
           {text.colon} {name}
-          {itemsOf(event).length > 1 && (
+          {itemsOf(sale).length > 1 && (
             <>
               , <WineTitle id={productId} />
             </>

@@ -20,7 +20,7 @@ export const Holders = ({ of, productId }: { of: string; productId: string }) =>
   <Rows
     title={text.holders}
     span={5}
-    path={apiPath("/api/events/{id}/holders", { id: of, productId, size: 100 })}
+    path={apiPath("/api/sales/{id}/holders", { id: of, productId, size: 100 })}
     idOf={({ orderId }) => orderId}
     columns={[
       { title: text.place, cell: ({ number }) => number },
@@ -46,7 +46,7 @@ export const Holders = ({ of, productId }: { of: string; productId: string }) =>
 export const Winners = ({ of }: { of: string }) => (
   <Rows
     title={text.ballot.winners}
-    path={apiPath("/api/events/{id}/winners", { id: of, size: 25 })}
+    path={apiPath("/api/sales/{id}/winners", { id: of, size: 25 })}
     idOf={({ orderId, productId }) => orderId + productId}
     columns={[
       { title: text.wine, cell: ({ productId }) => <WineTitle id={productId} /> },
@@ -68,7 +68,7 @@ export function Entries({ of }: { of: string }) {
   return (
     <Rows
       title={text.entries}
-      path={apiPath("/api/events/{id}/entries", {
+      path={apiPath("/api/sales/{id}/entries", {
         id: of,
         size: 25,
         ...entered(query, ["outcome"]),

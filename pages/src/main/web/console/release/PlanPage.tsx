@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { fieldsOf, type Fields } from "../../common/Field";
@@ -29,27 +29,27 @@ export function NewPlanPage() {
 }
 
 export function ChangePlanPage({ id }: { id: string }) {
-  const { data: event, problem } = useLoaded(apiPath("/api/events/{id}", { id }), () => 5_000);
-  if (problem || event?.status === "CLOSED") return <Board title={text.notFound} />;
-  if (!event) return <main id="main" class="page" aria-busy="true" />;
+  const { data: sale, problem } = useLoaded(apiPath("/api/sales/{id}", { id }), () => 5_000);
+  if (problem || sale?.status === "CLOSED") return <Board title={text.notFound} />;
+  if (!sale) return <main id="main" class="page" aria-busy="true" />;
   // The key resets the form when the release opens, because fewer fields can be changed then.
-  return <Plan key={event.status === "SCHEDULED"} event={event} initial={typedPlanOf(event)} />;
+  return <Plan key={sale.status === "SCHEDULED"} sale={sale} initial={typedPlanOf(sale)} />;
 }
 
 /** A browser cannot point at a wrong field that is folded away. */
 const unfold = ({ target }: Event) =>
   (target as Element).closest("details")?.toggleAttribute("open", true);
 
-function Plan({ event, initial }: { event?: SaleEvent; initial: TypedPlan }) {
+function Plan({ sale, initial }: { sale?: Sale; initial: TypedPlan }) {
   const [edits, setEdits] = useState<Partial<TypedPlan>>({});
   const { productId } = (edits.items ?? initial.items)[0]!;
   const wine = useWine(productId);
-  const wineBefore = useWine(event?.productId);
+  const wineBefore = useWine(sale?.productId);
   const { isBusy, problem, run } = useAction();
   const isNamedAfterWine = wineBefore && initial.name === titleOf(wineBefore);
   const typed = {
     ...initial,
-    ...(!event && proposedTimes(initial.kind, edits)),
+    ...(!sale && proposedTimes(initial.kind, edits)),
     // A release that is named after its wine follows a change of the wine.
     ...(isNamedAfterWine && productId !== wineBefore.id && { name: "" }),
     ...edits,
@@ -59,24 +59,24 @@ function Plan({ event, initial }: { event?: SaleEvent; initial: TypedPlan }) {
     change: (values: Partial<TypedPlan>) => setEdits((before) => ({ ...before, ...values })),
   };
   const isBallot = typed.kind === "BALLOT";
-  const { planEvent, changeEvent, planNow } = isBallot ? text.ballot : text;
+  const { planSale, changeSale, planNow } = isBallot ? text.ballot : text;
   const { planned, detail } = isBallot ? text.ballot : text.plan;
-  const back = event ? `${paths.events}/${event.id}` : paths.events;
+  const back = sale ? `${paths.sales}/${sale.id}` : paths.sales;
 
   const save = async (fields: Fields) => {
     const whole = { ...typed, name: await nameOf(typed) };
-    if (event) {
-      await call("PATCH", apiPath("/api/events/{id}", { id: event.id }), {
-        body: changesOf(event, whole),
+    if (sale) {
+      await call("PATCH", apiPath("/api/sales/{id}", { id: sale.id }), {
+        body: changesOf(sale, whole),
       });
       goWith(back, text.saved);
     } else {
-      const { id } = await postOnce("/api/events", {
+      const { id } = await postOnce("/api/sales", {
         ...planOf(whole),
         story: storyOf(fields),
         ...(isBallot && { kind: typed.kind }),
       });
-      goWith(`${paths.events}/${id}`, planned);
+      goWith(`${paths.sales}/${id}`, planned);
     }
   };
   const submit = (submitted: SubmitEvent) => {
@@ -84,23 +84,23 @@ function Plan({ event, initial }: { event?: SaleEvent; initial: TypedPlan }) {
     void run(() => save(fields));
   };
 
-  if (event && !wineBefore) return <main id="main" class="page" aria-busy="true" />;
+  if (sale && !wineBefore) return <main id="main" class="page" aria-busy="true" />;
   return (
-    <Board title={event ? changeEvent : planEvent}>
-      <Section title={event?.name ?? text.plan.what} span={6}>
+    <Board title={sale ? changeSale : planSale}>
+      <Section title={sale?.name ?? text.plan.what} span={6}>
         <form id="plan" class="stack plan" onSubmit={submit} onInvalidCapture={unfold}>
-          {event && event.status !== "SCHEDULED" ? (
-            <OpenedFields form={form} quantity={event.quantity} />
+          {sale && sale.status !== "SCHEDULED" ? (
+            <OpenedFields form={form} quantity={sale.quantity} />
           ) : (
             <PlanFields form={form} />
           )}
-          {!event && <NewStory />}
+          {!sale && <NewStory />}
         </form>
       </Section>
       <Section title={text.asCustomersWillSee} span={6}>
         <div class="stack">
-          <PlanPreview typed={typed} wine={wine} before={event} />
-          <p class="soft">{event ? text.plan.changeDetail : detail}</p>
+          <PlanPreview typed={typed} wine={wine} before={sale} />
+          <p class="soft">{sale ? text.plan.changeDetail : detail}</p>
           {problem?.errors?.some(({ field }) => field === "ballot.usesBeacon") ? (
             <p class="notice danger" role="alert">
               {text.ballot.hasNoBeacon}
@@ -110,7 +110,7 @@ function Plan({ event, initial }: { event?: SaleEvent; initial: TypedPlan }) {
           )}
           <div class="row">
             <button class="button primary large" form="plan" aria-disabled={isBusy}>
-              {event ? text.save : planNow}
+              {sale ? text.save : planNow}
             </button>
             <a href={back}>{text.keep}</a>
           </div>

@@ -1,4 +1,4 @@
-import type { SaleEvent, Wine } from "../../common/api";
+import type { Sale, Wine } from "../../common/api";
 import { ReleaseBanner } from "../../common/ReleaseBanner";
 import { Tiers, WhoMayEnter } from "../../common/releaseConditions";
 import { itemsOf } from "../../common/sales";
@@ -6,7 +6,7 @@ import { messages } from "../../messages";
 import { text } from "../text";
 import { itemOf, planOf, type TypedPlan } from "./plan";
 
-type Props = { typed: TypedPlan; wine: Wine | undefined; before: SaleEvent | undefined };
+type Props = { typed: TypedPlan; wine: Wine | undefined; before: Sale | undefined };
 
 const RemindMe = () => <span class="button">{messages.release.remindMe({ isSet: false })}</span>;
 
@@ -28,7 +28,7 @@ export function PlanPreview({ typed, wine, before }: Props) {
       const taken = stored ? stored.quantity - stored.remaining : 0;
       return { ...item, status, remaining: Math.max(0, item.quantity - taken), waiting: 0 };
     });
-  const event = {
+  const sale = {
     ...plan,
     ...items[0]!,
     id: "",
@@ -36,12 +36,12 @@ export function PlanPreview({ typed, wine, before }: Props) {
     kind: typed.kind,
     items,
     ballot: plan.ballot && { stage: "PLANNED", entries: 0, ...before?.ballot, ...plan.ballot },
-  } as SaleEvent;
+  } as Sale;
   return (
     <div class="release-preview stack" inert>
-      <ReleaseBanner event={event} wine={wine} RemindMe={RemindMe} Heading="h3" />
-      <WhoMayEnter event={event} />
-      <Tiers event={event} pack={wine.packSize} />
+      <ReleaseBanner sale={sale} wine={wine} RemindMe={RemindMe} Heading="h3" />
+      <WhoMayEnter sale={sale} />
+      <Tiers sale={sale} pack={wine.packSize} />
     </div>
   );
 }

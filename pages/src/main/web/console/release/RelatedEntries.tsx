@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { Api, BallotView, SaleEvent } from "../../common/api";
+import type { Api, BallotView, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
@@ -24,13 +24,13 @@ type Times = { mayExclude: boolean; isListOpen: boolean };
  * Shows the entries of a ballot that one person may have made with several accounts. Each request
  * compares all entries, so the list is not polled.
  */
-export function RelatedEntries({ event, ballot }: { event: SaleEvent; ballot: BallotView }) {
-  const { id } = event;
-  const isListOpen = !ballot.listHash && event.status !== "CLOSED";
+export function RelatedEntries({ sale, ballot }: { sale: Sale; ballot: BallotView }) {
+  const { id } = sale;
+  const isListOpen = !ballot.listHash && sale.status !== "CLOSED";
   const mayExclude = useSecondsLeft(ballot.exclusionsUntil) > 0 && isListOpen;
   const page = Number(useQuery()[0].get("related") ?? 0);
   const { data, isAway, problem } = useLoaded(
-    apiPath("/api/events/{id}/related-entries", { id, page, size: 100 }),
+    apiPath("/api/sales/{id}/related-entries", { id, page, size: 100 }),
   );
   const words = text.ballot.related;
   const entries = data?.content ?? [];
@@ -98,7 +98,7 @@ function Exclusion({ id, entry, mayExclude, isListOpen }: { id: string; entry: E
   const { isBusy, problem, run } = useAction();
   const words = text.ballot.related;
   const { customerId } = entry;
-  const path = apiPath("/api/events/{id}/exclusions/{customerId}", { id, customerId });
+  const path = apiPath("/api/sales/{id}/exclusions/{customerId}", { id, customerId });
   const exclude = async (body: Fields<"reason">) => {
     await call("PUT", path, { body });
     setDecision({ about: entry, excludedBy: staff.get()!.name });

@@ -8,7 +8,7 @@ export function ReleaseLink({ of }: { of: string }) {
   return (
     <Section title={tellCustomers}>
       <CopyField
-        value={`${location.origin}/events/${of}`}
+        value={`${location.origin}/sales/${of}`}
         words={{ label: link, copy: copyLink, copied, copyByHand, hint: linkHint }}
       />
     </Section>

@@ -14,7 +14,7 @@ const PACE = 10_000;
 /** Shows groups of a release's orders that may have been placed by the same person. */
 export function Reviews({ of }: { of: string }) {
   const { data, isAway, reload } = useLoaded(
-    apiPath("/api/events/{id}/reviews", { id: of }),
+    apiPath("/api/sales/{id}/reviews", { id: of }),
     () => PACE,
   );
   return (

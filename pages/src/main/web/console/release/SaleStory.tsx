@@ -34,7 +34,7 @@ function typedOf(saved: ByLanguage & { en: string }): ByLanguage {
   return Object.fromEntries(typed.map((it) => [it, saved[it] ?? saved.en]));
 }
 
-const StoryFields = ({ saved = {} }: { saved?: Api["EventStory"] }) => (
+const StoryFields = ({ saved = {} }: { saved?: Api["SaleStory"] }) => (
   <div class="stack story-fields">
     <AllLanguages
       name="story"
@@ -74,7 +74,7 @@ export function SaleStory({
   of: string;
   isAllocation?: boolean;
 }) {
-  const path = apiPath("/api/events/{id}/story", { id });
+  const path = apiPath("/api/sales/{id}/story", { id });
   const { data, problem, reload } = useLoaded(
     isAllocation ? apiPath("/api/allocations/{id}/story", { id }) : path,
   );

@@ -15,7 +15,7 @@ export const WriteOff = ({ of, productId, reload }: Props) => (
     isDangerous
     isCumulative
     action={async ({ broken, reason }: Fields<"broken" | "reason">) => {
-      await postOnce(apiPath("/api/events/{id}/write-offs", { id: of, productId }), {
+      await postOnce(apiPath("/api/sales/{id}/write-offs", { id: of, productId }), {
         quantity: Number(broken),
         reason,
       });

@@ -1,6 +1,6 @@
-import type { Api, SaleEvent } from "../../common/api";
+import type { Api, Sale } from "../../common/api";
 import { itemsOf } from "../../common/sales";
-import type { EventItem } from "../api";
+import type { SaleItem } from "../api";
 import { amountOf, typedAmount } from "../MoneyField";
 import { daysAfter, eveningIn, instantOf, minuteOf } from "../typedTime";
 
@@ -11,7 +11,7 @@ export type TypedPlan = ReturnType<typeof typedPlanOf>;
 export type TypedItem = ReturnType<typeof typedItemOf>;
 
 /** @param key identifies the item's fields. A stored item has the id of its wine. */
-const typedItemOf = (key: string, item: Partial<EventItem>) => ({
+const typedItemOf = (key: string, item: Partial<SaleItem>) => ({
   key,
   productId: item.productId ?? "",
   quantity: String(item.quantity ?? ""),
@@ -39,23 +39,23 @@ type Time = "startsAt" | "entriesUntil" | "listClosesAt" | "drawAt";
 const typedTime = (at: string | undefined) => (at ? minuteOf(at) : "");
 
 /** Returns the form's values for a sale, or those with which a new one begins. */
-export function typedPlanOf(event?: SaleEvent) {
-  const { tiers = [], safeguards = {}, ballot }: Partial<SaleEvent> = event ?? {};
+export function typedPlanOf(sale?: Sale) {
+  const { tiers = [], safeguards = {}, ballot }: Partial<Sale> = sale ?? {};
   return {
-    kind: (event?.kind ?? "RELEASE") as Kind,
-    name: event?.name ?? "",
-    items: event ? itemsOf(event).map((it) => typedItemOf(it.productId, it)) : [newItem()],
-    minimumBottles: String(event?.minimumBottles || ""),
-    startsAt: typedTime(event?.startsAt),
+    kind: (sale?.kind ?? "RELEASE") as Kind,
+    name: sale?.name ?? "",
+    items: sale ? itemsOf(sale).map((it) => typedItemOf(it.productId, it)) : [newItem()],
+    minimumBottles: String(sale?.minimumBottles || ""),
+    startsAt: typedTime(sale?.startsAt),
     entriesUntil: typedTime(ballot?.entriesUntil),
     listClosesAt: typedTime(ballot?.listClosesAt),
     drawAt: typedTime(ballot?.drawAt),
-    endsAt: typedTime(event?.endsAt),
+    endsAt: typedTime(sale?.endsAt),
     winsMax: String(ballot?.winsMax ?? ""),
     usesBeacon: !ballot || !!ballot.beacon,
-    waitingLine: event?.waitingLine ?? true,
-    paymentWindow: event?.paymentWindow ?? "",
-    waysToPay: event?.waysToPay ?? [],
+    waitingLine: sale?.waitingLine ?? true,
+    paymentWindow: sale?.paymentWindow ?? "",
+    waysToPay: sale?.waysToPay ?? [],
     forAllAt: tiers.length > 1 ? minuteOf(tiers.at(-1)!.opensAt) : "",
     groupId: tiers[0]?.groupId ?? "",
     lotteryWindow: safeguards.lotteryWindow ?? "",
@@ -75,7 +75,7 @@ const instantOr = (stored: string | undefined, typed: string) =>
  * @param before the release that is being changed
  * @param listsItems false for the API's short form, which has the fields of the only wine on top
  */
-export function planOf(typed: TypedPlan, before?: SaleEvent, listsItems = typed.items.length > 1) {
+export function planOf(typed: TypedPlan, before?: Sale, listsItems = typed.items.length > 1) {
   const startsAt = instantOr(before?.startsAt, typed.startsAt);
   const tiers = typed.items.map((item) =>
     tiersOf(typed, item, startsAt, storedTiers(item, before)),
@@ -106,7 +106,7 @@ export const itemOf = ({ productId, quantity, perCustomer, price }: TypedItem) =
   price: price ? amountOf(price) : undefined,
 });
 
-const ballotOf = (typed: TypedPlan, before: SaleEvent["ballot"]) => ({
+const ballotOf = (typed: TypedPlan, before: Sale["ballot"]) => ({
   entriesUntil: instantOr(before?.entriesUntil, typed.entriesUntil),
   listClosesAt: instantOr(before?.listClosesAt, typed.listClosesAt),
   drawAt: instantOr(before?.drawAt, typed.drawAt),
@@ -121,9 +121,9 @@ const withoutLimits = ({ grade, groupId, opensAt }: Api["Tier"]) => ({
   opensAt,
 });
 
-const storedTiers = ({ key }: TypedItem, event: SaleEvent | undefined) =>
-  event &&
-  (itemsOf(event).find((it) => it.productId === key)?.tiers ?? event.tiers?.map(withoutLimits));
+const storedTiers = ({ key }: TypedItem, sale: Sale | undefined) =>
+  sale &&
+  (itemsOf(sale).find((it) => it.productId === key)?.tiers ?? sale.tiers?.map(withoutLimits));
 
 /** The API allows more tiers and limits than the form has fields for. They are kept. */
 function tiersOf(
@@ -150,7 +150,7 @@ function tiersOf(
 
 function safeguardsOf(
   { lotteryWindow, confirmedBefore, boughtBefore, reviewed }: TypedPlan,
-  before: SaleEvent["safeguards"],
+  before: Sale["safeguards"],
 ) {
   const chosen = {
     ...(lotteryWindow && { lotteryWindow }),
@@ -164,10 +164,10 @@ function safeguardsOf(
 }
 
 /** Returns only what was changed, with null for what was removed. */
-export function changesOf(event: SaleEvent, typed: TypedPlan): Api["EventChange"] {
-  const listsItems = itemsOf(event).length > 1 || typed.items.length > 1;
-  const before: Record<string, unknown> = planOf(typedPlanOf(event), event, listsItems);
-  const after: Record<string, unknown> = planOf(typed, event, listsItems);
+export function changesOf(sale: Sale, typed: TypedPlan): Api["SalePatch"] {
+  const listsItems = itemsOf(sale).length > 1 || typed.items.length > 1;
+  const before: Record<string, unknown> = planOf(typedPlanOf(sale), sale, listsItems);
+  const after: Record<string, unknown> = planOf(typed, sale, listsItems);
   const changed = Object.keys(after).filter(
     (name) => JSON.stringify(after[name]) !== JSON.stringify(before[name]),
   );

@@ -141,9 +141,9 @@ export function WinePage({ id }: { id: string }) {
               <Field name="reason" label={text.reason} maxLength={500} required />
             </Action>
 
-            {may("events") && status !== "ARCHIVED" && (
-              <a class="button" href={`${paths.newEvent}?wine=${id}`}>
-                {text.planEvent}
+            {may("sales") && status !== "ARCHIVED" && (
+              <a class="button" href={`${paths.newSale}?wine=${id}`}>
+                {text.planSale}
               </a>
             )}
             {mayCall("POST /api/products") && (

@@ -18,8 +18,8 @@ export function ReleaseReminders() {
     <>
       <p>{releaseTexts.reminder.list}</p>
       <ul class="lines">
-        {data.map(({ eventId }) => (
-          <Row key={eventId} id={eventId} reload={reload} />
+        {data.map(({ saleId }) => (
+          <Row key={saleId} id={saleId} reload={reload} />
         ))}
       </ul>
     </>
@@ -27,17 +27,17 @@ export function ReleaseReminders() {
 }
 
 function Row({ id, reload }: { id: string; reload: () => Promise<void> }) {
-  const event = useLoaded(apiPath("/api/events/{id}", { id })).data;
-  const wine = useLoaded(event && apiPath("/api/products/{id}", { id: event.productId })).data;
+  const sale = useLoaded(apiPath("/api/sales/{id}", { id })).data;
+  const wine = useLoaded(sale && apiPath("/api/products/{id}", { id: sale.productId })).data;
   const { isBusy, problem, run } = useAction();
-  if (!event) return null;
-  const opensAt = openingOf(event);
+  if (!sale) return null;
+  const opensAt = openingOf(sale);
   return (
     <li class="line">
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div>
-        <a class="name" href={`/events/${id}`}>
-          {wine && !hasWineList(event) ? titleOf(wine) : event.name}
+        <a class="name" href={`/sales/${id}`}>
+          {wine && !hasWineList(sale) ? titleOf(wine) : sale.name}
         </a>
         <p class="soft">
           {longDay(opensAt)} {time(opensAt)}

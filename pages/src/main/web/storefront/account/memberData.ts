@@ -29,8 +29,8 @@ export async function memberData() {
     providers: await load("/api/users/me/providers"),
     orders,
     coupons: await all(apiPath("/api/coupons", { size })),
-    placesInReleases: await places(await all(apiPath("/api/events", { size })), (id) =>
-      apiPath("/api/events/{id}/entries/me", { id }),
+    placesInReleases: await places(await all(apiPath("/api/sales", { size })), (id) =>
+      apiPath("/api/sales/{id}/entries/me", { id }),
     ),
     placesForCoupons: await places(
       await all(apiPath("/api/coupon-campaigns", { size })),

@@ -26,7 +26,7 @@ export const AllocationCard = (props: Props & { isBrief?: boolean }) =>
   sharesOf(props.allocation).length > 1 ? <SeveralShares {...props} /> : <OneShare {...props} />;
 
 function OneShare({ allocation, reload, isBrief }: Props & { isBrief?: boolean }) {
-  const { eventId, name, productId, price, status, quantity, taken, requested, orders } = allocation;
+  const { saleId, name, productId, price, status, quantity, taken, requested, orders } = allocation;
   const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const id = useId();
   const text = releaseTexts.allocation;
@@ -69,7 +69,7 @@ function OneShare({ allocation, reload, isBrief }: Props & { isBrief?: boolean }
         )}
         {isOpen && (
           <RequestMore
-            event={eventId}
+            sale={saleId}
             productId={productId}
             detail={text.grantOrder({ pack })}
             pack={pack}
@@ -102,10 +102,10 @@ function headline({ cancellationMessage, status, quantity, taken, endsAt }: OwnA
 }
 
 function Take({ allocation, reload, pack }: Props & { pack: number }) {
-  const { eventId, productId, quantity, taken, price, declined } = allocation;
+  const { saleId, productId, quantity, taken, price, declined } = allocation;
   const left = quantity - taken;
   const [wanted, setWanted] = useState(left);
-  const { take, decline, isBusy, problem } = useShare(eventId, reload);
+  const { take, decline, isBusy, problem } = useShare(saleId, reload);
   const id = useId();
   const text = releaseTexts.allocation;
   const minimum = Math.min(Math.ceil((allocation.minimumBottles || 1) / pack), left);

@@ -19,7 +19,7 @@ export function AllocationsPage() {
       <h1>{text.title}</h1>
       {loaded.data.length === 0 && <p>{text.none}</p>}
       {loaded.data.map((it) => (
-        <AllocationCard key={it.eventId} allocation={it} reload={loaded.reload} />
+        <AllocationCard key={it.saleId} allocation={it} reload={loaded.reload} />
       ))}
     </Page>
   );
@@ -41,7 +41,7 @@ export function OpenAllocations({ data = [], reload }: Loaded<OwnAllocation[]>) 
               .some(({ paid }) => !paid),
         )
         .map((it) => (
-          <AllocationCard key={it.eventId} allocation={it} reload={reload} isBrief />
+          <AllocationCard key={it.saleId} allocation={it} reload={reload} isBrief />
         ))}
     </>
   );

@@ -68,14 +68,14 @@ function headline(allocation: OwnAllocation) {
 }
 
 function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
-  const { eventId, minimumBottles } = allocation;
+  const { saleId, minimumBottles } = allocation;
   const loaded = useWines(sharesOf(allocation));
   const items = (loaded.data ?? []).map((it) => ({ ...it, limit: unitsLeft(it) }));
   const taken = takenOf(allocation);
   // After an order, the choice starts again with all that is left.
   const everything = Object.fromEntries(items.map((it) => [it.productId, it.limit]));
-  const choice = useChoice(`${eventId}:${taken}`, items, minimumBottles, everything);
-  const { take, decline, isBusy, problem } = useShare(eventId, reload);
+  const choice = useChoice(`${saleId}:${taken}`, items, minimumBottles, everything);
+  const { take, decline, isBusy, problem } = useShare(saleId, reload);
   if (loaded.problem) return <Failure of={loaded.problem} />;
   if (!loaded.data) return <progress aria-label={allocation.name} />;
   const canTake = isPaid && items.some((it) => it.limit > 0);
@@ -120,7 +120,7 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
         </div>
       )}
       {allocation.status === "OPEN" && (
-        <AllocationRequests event={eventId} items={items} detail={text.grantOrder({ pack: 1 })} />
+        <AllocationRequests sale={saleId} items={items} detail={text.grantOrder({ pack: 1 })} />
       )}
     </>
   );

@@ -8,7 +8,7 @@ import { useAction } from "../../common/useAction";
 /** The two answers to an allocation: ordering from it, which opens the order, and declining it. */
 export function useShare(id: string, reload: () => Promise<void>) {
   const { isBusy, problem, run } = useAction();
-  const path = apiPath("/api/events/{id}/entries", { id });
+  const path = apiPath("/api/sales/{id}/entries", { id });
   const take = (items: Api["WantedItem"][]) =>
     void run(async () => {
       try {
@@ -20,7 +20,7 @@ export function useShare(id: string, reload: () => Promise<void>) {
     });
   const decline = () =>
     void run(async () => {
-      await call("DELETE", apiPath("/api/events/{id}/entries/me", { id }));
+      await call("DELETE", apiPath("/api/sales/{id}/entries/me", { id }));
       await reload();
     });
   return { take, decline, isBusy, problem };

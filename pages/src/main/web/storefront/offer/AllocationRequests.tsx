@@ -4,7 +4,7 @@ import { titleOf } from "../../common/wineTexts";
 import { RequestMore } from "../release/RequestMore";
 import type { Offered } from "./choice";
 
-type Props = { event: string; items: Offered[]; detail?: string };
+type Props = { sale: string; items: Offered[]; detail?: string };
 
 /**
  * The allocation requests for the wines of an offer. Each needs a request, so they are loaded when

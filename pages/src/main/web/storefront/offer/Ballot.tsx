@@ -26,19 +26,19 @@ import type { OfferItem, OfferProps } from "./OfferProps";
 
 /** The problem codes that have their own wording in a ballot. */
 const BALLOT_CODES: Record<string, string> = {
-  EVENT_CLOSED: "ENTRIES_CLOSED",
+  SALE_CLOSED: "ENTRIES_CLOSED",
   CONFLICT_OF_INTEREST: "STAFF_CANNOT_ENTER",
 };
 
 /** A ballot from its announcement to the payment, with the customer's entry. */
 export function Ballot(props: OfferProps & { ballot: BallotView }) {
-  const { event, ballot, RemindMe } = props;
+  const { sale, ballot, RemindMe } = props;
   // A wine that still lacks its bottles takes no entries.
   const items = props.items.map((it) => (it.status === "SCHEDULED" ? { ...it, limit: 0 } : it));
-  const { id } = event;
-  const ownPath = apiPath("/api/events/{id}/entries/me", { id });
+  const { id } = sale;
+  const ownPath = apiPath("/api/sales/{id}/entries/me", { id });
   // The entry is always requested, because the customer may have made it on another device.
-  const optionalPath = apiPath("/api/events/{id}/entries/me", { id, optional: true });
+  const optionalPath = apiPath("/api/sales/{id}/entries/me", { id, optional: true });
   const own = useLoaded(isLoggedIn() ? optionalPath : undefined);
   const entry = own.data;
   useEffect(() => void own.reload(), [ballot.stage]);
@@ -46,21 +46,21 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
     const isNews = change ? change.id !== entry?.orderId : entry?.outcome === "WAITING";
     if (entry && isNews) void own.reload();
   });
-  const choice = useChoice(id, items, event.minimumBottles);
+  const choice = useChoice(id, items, sale.minimumBottles);
   const [isChanging, setChanging] = useState(false);
   const { isBusy, problem, run } = useAction();
   const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
   if (isLoggedIn() && !isAnswered(optionalPath) && !own.problem)
-    return <progress aria-label={event.name} />;
+    return <progress aria-label={sale.name} />;
 
-  const takesEntries = ballot.stage === "ENTERING" && hasTime && event.status !== "CLOSED";
+  const takesEntries = ballot.stage === "ENTERING" && hasTime && sale.status !== "CLOSED";
   const isChoosing = takesEntries && (!entry || isChanging);
   const enter = async () => {
     // An entry replaces the earlier one, so each click has a key of its own.
     const headers = { "Idempotency-Key": freshKey() };
     const body = { items: choice.items, acceptsFewer: choice.acceptsFewer };
     const { lotReceipt } = await repeatWhileAway(() =>
-      call("POST", apiPath("/api/events/{id}/entries", { id }), { body, headers }),
+      call("POST", apiPath("/api/sales/{id}/entries", { id }), { body, headers }),
     );
     keepReceipt(id, lotReceipt);
     await own.reload();
@@ -86,8 +86,8 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
           {!ballot.listHash && text.canReadmit({ until: dayAndTime(ballot.listClosesAt) })}
         </p>
       )}
-      {isLoggedIn() && !own.problem && <ContradictedEntry event={id} shown={entry?.lotReceipt} />}
-      <BallotStatus event={event} ballot={ballot} entry={entry} RemindMe={RemindMe}>
+      {isLoggedIn() && !own.problem && <ContradictedEntry sale={id} shown={entry?.lotReceipt} />}
+      <BallotStatus sale={sale} ballot={ballot} entry={entry} RemindMe={RemindMe}>
         <button class="button" type="button" onClick={toggleChange}>
           {isChanging ? text.stay : text.change}
         </button>
@@ -109,9 +109,9 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
           />
         </>
       )}
-      {entry && <LotReceipt event={id} />}
-      {ballot.listHash && <BallotProof release={event} items={items} />}
-      <BallotRules event={event} ballot={ballot} />
+      {entry && <LotReceipt sale={id} />}
+      {ballot.listHash && <BallotProof release={sale} items={items} />}
+      <BallotRules sale={sale} ballot={ballot} />
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { ballotTexts } from "../../messages/later";
-import type { BallotView, SaleEvent } from "../../common/api";
+import type { BallotView, Sale } from "../../common/api";
 import { dayAndTime, duration, number, secondsOf } from "../../common/format";
 import { announcedHash } from "../../common/lottery";
 import { itemsOf } from "../../common/sales";
@@ -7,14 +7,14 @@ import { itemsOf } from "../../common/sales";
 const text = ballotTexts.rules;
 
 /** The times and rules of a ballot, and what its draw depends on. */
-export function BallotRules({ event, ballot }: { event: SaleEvent; ballot: BallotView }) {
-  const hash = announcedHash(event);
+export function BallotRules({ sale, ballot }: { sale: Sale; ballot: BallotView }) {
+  const hash = announcedHash(sale);
   const facts = [
-    [text.startsAt, dayAndTime(event.startsAt)],
+    [text.startsAt, dayAndTime(sale.startsAt)],
     [text.entriesUntil, dayAndTime(ballot.entriesUntil)],
     [text.listClosesAt, dayAndTime(ballot.listClosesAt)],
     [text.drawAt, dayAndTime(ballot.drawAt)],
-    [text.endsAt, dayAndTime(event.endsAt)],
+    [text.endsAt, dayAndTime(sale.endsAt)],
     [text.entries, number(ballot.entries)],
   ];
   return (
@@ -29,13 +29,13 @@ export function BallotRules({ event, ballot }: { event: SaleEvent; ballot: Ballo
         ))}
       </dl>
       <p>
-        {text.oneEntry} {itemsOf(event).length > 1 && text.eachWine}{" "}
+        {text.oneEntry} {itemsOf(sale).length > 1 && text.eachWine}{" "}
         {ballot.winsMax && text.winsMax({ count: ballot.winsMax })}
       </p>
       <p>
         {text.paying}{" "}
-        {event.paymentWindow &&
-          text.timeToPay({ window: duration(secondsOf(event.paymentWindow)) })}
+        {sale.paymentWindow &&
+          text.timeToPay({ window: duration(secondsOf(sale.paymentWindow)) })}
       </p>
       <p>{text.promised}</p>
       <p>{ballot.beacon ? text.beacon({ round: String(ballot.beacon.round) }) : text.noBeacon}</p>

@@ -13,7 +13,7 @@ import { Cancelled } from "../release/parts";
 import { StatusPanel } from "../StatusPanel";
 import type { OfferProps } from "./OfferProps";
 
-type Props = Pick<OfferProps, "event" | "RemindMe"> & {
+type Props = Pick<OfferProps, "sale" | "RemindMe"> & {
   ballot: BallotView;
   entry: Entry | undefined;
   /** The buttons that change an entry, which are shown while that is possible. */
@@ -21,23 +21,23 @@ type Props = Pick<OfferProps, "event" | "RemindMe"> & {
 };
 
 /** The stage of a ballot, and what it means for this customer. */
-export function BallotStatus({ event, ballot, entry, RemindMe, children }: Props) {
+export function BallotStatus({ sale, ballot, entry, RemindMe, children }: Props) {
   const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
   const stage = ballot.stage === "ENTERING" && !hasTime ? "REVIEW" : ballot.stage;
   const isIn = !!entry && !entry.excluded;
   const until = dayAndTime(ballot.entriesUntil);
-  if (event.cancellationMessage) return <Cancelled words={event.cancellationMessage} />;
+  if (sale.cancellationMessage) return <Cancelled words={sale.cancellationMessage} />;
   if (entry?.outcome === "ADMITTED") return <Won key={entry.orderId} orderId={entry.orderId} />;
-  if (event.status === "CLOSED" && stage !== "DRAWN")
+  if (sale.status === "CLOSED" && stage !== "DRAWN")
     return <StatusPanel title={text.undrawn} settled />;
   switch (stage) {
     case "PLANNED":
       return (
-        <StatusPanel title={text.opens({ at: dayAndTime(event.startsAt) })}>
-          <Until time={event.startsAt} />
+        <StatusPanel title={text.opens({ at: dayAndTime(sale.startsAt) })}>
+          <Until time={sale.startsAt} />
           <p>{text.noHurry}</p>
           <div class="row">
-            <RemindMe event={event} wine={undefined} />
+            <RemindMe sale={sale} wine={undefined} />
           </div>
         </StatusPanel>
       );
@@ -73,10 +73,10 @@ export function BallotStatus({ event, ballot, entry, RemindMe, children }: Props
           }
           settled
         >
-          {isIn && event.status !== "CLOSED" && (
-            <p>{text.mayFollow({ until: dayAndTime(event.endsAt) })}</p>
+          {isIn && sale.status !== "CLOSED" && (
+            <p>{text.mayFollow({ until: dayAndTime(sale.endsAt) })}</p>
           )}
-          {!isLoggedIn() && <a href={`/login?then=/events/${event.id}`}>{text.signIn}</a>}
+          {!isLoggedIn() && <a href={`/login?then=/sales/${sale.id}`}>{text.signIn}</a>}
         </StatusPanel>
       );
   }

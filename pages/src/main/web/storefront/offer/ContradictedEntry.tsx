@@ -11,23 +11,23 @@ function entryIn(receipt: string | undefined) {
 }
 
 /** @param shown the receipt of the entry that the shop shows now; absent if it shows none */
-export function ContradictedEntry({ event, shown }: { event: string; shown: string | undefined }) {
+export function ContradictedEntry({ sale, shown }: { sale: string; shown: string | undefined }) {
   const [isContradicted, setContradicted] = useState(false);
   useEffect(() => {
     // The entry may have been made on another device.
-    keepFirstReceipt(event, shown);
-    setContradicted(entryIn(keptReceipt(event)) !== entryIn(shown));
-  }, [event, shown]);
+    keepFirstReceipt(sale, shown);
+    setContradicted(entryIn(keptReceipt(sale)) !== entryIn(shown));
+  }, [sale, shown]);
   if (!isContradicted) return null;
 
   const accept = () => {
-    keepReceipt(event, shown);
+    keepReceipt(sale, shown);
     setContradicted(false);
   };
   return (
     <div class="notice danger stack" role="alert">
       <p>{shown ? text.entryChanged : text.entryMissing}</p>
-      <LotReceipt event={event} />
+      <LotReceipt sale={sale} />
       <p>
         <button class="link" type="button" onClick={accept}>
           {text.itWasMe}

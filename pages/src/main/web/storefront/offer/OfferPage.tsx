@@ -13,25 +13,25 @@ import { useWines } from "./useWines";
 
 /** The page of a ballot, or of a release of several wines. */
 export function OfferPage(props: Omit<OfferProps, "items">) {
-  const { event } = props;
-  const loaded = useWines(itemsOf(event));
+  const { sale } = props;
+  const loaded = useWines(itemsOf(sale));
   if (!loaded.data) return <Unloaded loaded={loaded} />;
   const items = loaded.data.map((item) => ({
     ...item,
     price: item.price ?? item.wine.price,
-    limit: item.cancellationMessage || item.status === "CLOSED" ? 0 : limitOf(itemOf(event, item)),
+    limit: item.cancellationMessage || item.status === "CLOSED" ? 0 : limitOf(itemOf(sale, item)),
   }));
   return (
-    <Page title={messages.release.title({ wine: event.name })} class="offer">
+    <Page title={messages.release.title({ wine: sale.name })} class="offer">
       <header>
-        <h1>{event.name}</h1>
-        <p class="soft">{summaryOf(event)}</p>
+        <h1>{sale.name}</h1>
+        <p class="soft">{summaryOf(sale)}</p>
       </header>
-      <WhoMayEnter event={event} />
-      <ConfirmEmailNotice event={event} />
-      {event.tiers?.some((tier) => tier.groupId) && <Invitation to={event} />}
-      {event.ballot ? (
-        <Ballot {...props} items={items} ballot={event.ballot} />
+      <WhoMayEnter sale={sale} />
+      <ConfirmEmailNotice sale={sale} />
+      {sale.tiers?.some((tier) => tier.groupId) && <Invitation to={sale} />}
+      {sale.ballot ? (
+        <Ballot {...props} items={items} ballot={sale.ballot} />
       ) : (
         <SeveralWines {...props} items={items} />
       )}

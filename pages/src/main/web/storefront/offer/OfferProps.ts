@@ -1,15 +1,15 @@
 import type { ComponentChildren, ComponentType } from "preact";
-import type { SaleEvent, Wine } from "../../common/api";
+import type { Sale, Wine } from "../../common/api";
 import type { Item } from "../../common/sales";
 import type { Offered } from "./choice";
 
 export type OfferItem = Omit<Item, "price"> & Offered;
 
 export type OfferProps = {
-  event: SaleEvent;
+  sale: Sale;
   items: OfferItem[];
   reload: () => Promise<void>;
   story: ComponentChildren;
   /** The button that asks for a reminder. It is passed in, because it loads the later code. */
-  RemindMe: ComponentType<{ event: SaleEvent; wine: Wine | undefined }>;
+  RemindMe: ComponentType<{ sale: Sale; wine: Wine | undefined }>;
 };

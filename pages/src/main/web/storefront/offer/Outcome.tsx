@@ -1,6 +1,6 @@
 import { messages } from "../../messages";
 import { offerTexts as text, releaseTexts } from "../../messages/later";
-import type { Entry, Order, SaleEvent } from "../../common/api";
+import type { Entry, Order, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { ordinal } from "../../common/format";
 import { titleOf } from "../../common/wineTexts";
@@ -17,7 +17,7 @@ import type { OfferItem } from "./OfferProps";
 import { AllocationRequests } from "./AllocationRequests";
 
 type Props = {
-  event: SaleEvent;
+  sale: Sale;
   items: OfferItem[];
   entry: Entry;
   asked: Quantities;
@@ -27,7 +27,7 @@ type Props = {
 
 /** The order of a click. What the customer did not get is named above the button that pays. */
 export function Admitted(props: Props & { entry: { outcome: "ADMITTED" } }) {
-  const { event, items, entry, asked } = props;
+  const { sale, items, entry, asked } = props;
   const { data: order, reload } = useOrder(entry.orderId, true);
   const entries = useTimeline(order && hasEnded(order) ? order : undefined);
   if (!order) return <UnderWay {...messages.status.deciding} />;
@@ -58,7 +58,7 @@ export function Admitted(props: Props & { entry: { outcome: "ADMITTED" } }) {
         title={messages.release.admitted({ place: entry.number, count: bottlesOf(order), pack: 1 })}
       />
       <Places {...props} got={got} canEnter={!isUnpaid(order)} />
-      <AllocationRequests event={event.id} items={items} />
+      <AllocationRequests sale={sale.id} items={items} />
       <PlaceReceipt receipt={entry.receipt} />
     </>
   );
@@ -83,7 +83,7 @@ export const OnWaitlists = (props: Props) => (
 
 /** Says for each wine how much of it the customer has, and where they stand on its waitlist. */
 function Places({
-  event,
+  sale,
   items,
   entry,
   got,
@@ -91,7 +91,7 @@ function Places({
   reload,
   chooseAgain,
 }: Props & { got: Quantities; canEnter: boolean }) {
-  const isOpen = event.status !== "CLOSED";
+  const isOpen = sale.status !== "CLOSED";
   return (
     <>
       <OfferedWines items={items}>
@@ -113,7 +113,7 @@ function Places({
                 <div class="row">
                   <span class="badge">{text.position({ place: ordinal(position) })}</span>
                   <LeaveQueue
-                    place={apiPath("/api/events/{id}/entries/me", { id: event.id, productId })}
+                    place={apiPath("/api/sales/{id}/entries/me", { id: sale.id, productId })}
                     reload={reload}
                   />
                 </div>

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { messages } from "../../messages";
 import { offerTexts as text } from "../../messages/later";
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { longDay, time } from "../../common/format";
 import { isDrawn, lotterySeconds } from "../../common/lottery";
@@ -25,8 +25,8 @@ import { Admitted, OnWaitlists } from "./Outcome";
 
 /** A release of several wines. The customer chooses beforehand, and one click enters for all. */
 export function SeveralWines(props: OfferProps) {
-  const { event } = props;
-  const opening = useOpening(event);
+  const { sale } = props;
+  const opening = useOpening(sale);
   /** The paid units of a customer who has chosen to enter again. */
   const [bought, setBought] = useState<Quantities>();
   const items = props.items.map((it) => ({
@@ -34,17 +34,17 @@ export function SeveralWines(props: OfferProps) {
     taken: bought?.[it.productId] ?? 0,
     limit: Math.max(0, it.limit - (bought?.[it.productId] ?? 0)),
     ...(!opening.isEarly &&
-      event.status !== "SCHEDULED" && { left: it.status === "SCHEDULED" ? 0 : it.remaining }),
+      sale.status !== "SCHEDULED" && { left: it.status === "SCHEDULED" ? 0 : it.remaining }),
   }));
-  const choice = useChoice(event.id, items, event.minimumBottles);
+  const choice = useChoice(sale.id, items, sale.minimumBottles);
   const request = { items: choice.items, acceptsFewer: choice.acceptsFewer };
-  const own = useEntry(event, props.reload, request, !!bought);
+  const own = useEntry(sale, props.reload, request, !!bought);
   const { entry, reload } = own;
   // The button is below the wines, and its result is shown above them.
   useEffect(() => void (entry && scrollTo(0, 0)), [entry?.outcome]);
 
   // Only the first order after a click is compared with the choice. Later ones come from waitlists.
-  const [firstOrder, setFirstOrder] = useRemembered(`first-order:${event.id}`, "");
+  const [firstOrder, setFirstOrder] = useRemembered(`first-order:${sale.id}`, "");
   useEffect(() => {
     if (entry?.orderId && !firstOrder) setFirstOrder(entry.orderId);
   }, [entry?.orderId]);
@@ -59,14 +59,14 @@ export function SeveralWines(props: OfferProps) {
     if (Object.keys(paid).length > 0) choice.change({ quantities: {} });
     own.startAgain();
   };
-  const outcome = { event, items, asked, reload, chooseAgain };
+  const outcome = { sale, items, asked, reload, chooseAgain };
   const all = { ...props, items, opening, choice, own: { ...own, enter } };
   const sent = quantitiesOf(entry && (entry.items ?? choice.items));
-  const isOver = event.status === "CLOSED" || !!event.cancellationMessage;
-  const mayHaveLot = isDrawn(event) && isLoggedIn() && mayHavePlace(event.id);
+  const isOver = sale.status === "CLOSED" || !!sale.cancellationMessage;
+  const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHavePlace(sale.id);
   return (
     <>
-      {entry?.outcome === "ADMITTED" && !event.cancellationMessage ? (
+      {entry?.outcome === "ADMITTED" && !sale.cancellationMessage ? (
         <Admitted key={entry.orderId} {...outcome} entry={entry} />
       ) : entry?.outcome === "WAITING" && !isOver ? (
         <OnWaitlists {...outcome} entry={entry} />
@@ -78,26 +78,26 @@ export function SeveralWines(props: OfferProps) {
               <p class="soft">
                 {sent[item.productId]
                   ? text.chosen({ units: unitsOf(item, sent[item.productId]!) })
-                  : stockOf(item, event)}
+                  : stockOf(item, sale)}
               </p>
             )}
           </OfferedWines>
           {!entry && !isOver && <Enter {...all} />}
         </>
       )}
-      {mayHaveLot && entry?.outcome !== "ADMITTED" && <LotReceipt event={event.id} />}
-      <Tiers event={event} pack={1} />
+      {mayHaveLot && entry?.outcome !== "ADMITTED" && <LotReceipt sale={sale.id} />}
+      <Tiers sale={sale} pack={1} />
       {props.story}
-      {event.status === "CLOSED" && <ReceiptCheck event={event} />}
+      {sale.status === "CLOSED" && <ReceiptCheck sale={sale} />}
     </>
   );
 }
 
-function useOpening(event: SaleEvent) {
-  const at = openingOf(event);
+function useOpening(sale: Sale) {
+  const at = openingOf(sale);
   const seconds = useSecondsLeft(at);
-  const isEarly = (event.status === "SCHEDULED" || at !== event.startsAt) && seconds > 0;
-  return { at, seconds, isEarly, isTooEarly: isEarly && seconds > lotterySeconds(event) };
+  const isEarly = (sale.status === "SCHEDULED" || at !== sale.startsAt) && seconds > 0;
+  return { at, seconds, isEarly, isTooEarly: isEarly && seconds > lotterySeconds(sale) };
 }
 
 type Props = OfferProps & {
@@ -106,29 +106,29 @@ type Props = OfferProps & {
   own: ReturnType<typeof useEntry>;
 };
 
-function Status({ event, opening, own: { entry, reload }, RemindMe }: Props) {
+function Status({ sale, opening, own: { entry, reload }, RemindMe }: Props) {
   const words = messages.release;
   const at = time(opening.at);
-  if (event.cancellationMessage) return <Cancelled words={event.cancellationMessage} />;
-  if (event.status === "CLOSED") return <StatusPanel title={words.closed} settled />;
+  if (sale.cancellationMessage) return <Cancelled words={sale.cancellationMessage} />;
+  if (sale.status === "CLOSED") return <StatusPanel title={words.closed} settled />;
   if (entry?.outcome === "QUEUED")
-    return <WaitingRoom event={event} entry={entry} reload={reload} />;
-  if (event.status === "PAUSED") return <UnderWay {...words.paused} />;
+    return <WaitingRoom sale={sale} entry={entry} reload={reload} />;
+  if (sale.status === "PAUSED") return <UnderWay {...words.paused} />;
   if (entry?.outcome === "IN_LOTTERY")
-    return <InLottery event={event.id} entry={entry} reload={reload} />;
+    return <InLottery sale={sale.id} entry={entry} reload={reload} />;
   if (opening.isTooEarly) {
     return (
       <StatusPanel title={words.opens({ date: longDay(opening.at), at })}>
         <Countdown seconds={opening.seconds} />
         <p>{text.chooseNow}</p>
-        <Checklist event={event} />
+        <Checklist sale={sale} />
         <div class="row">
-          <RemindMe event={{ ...event, startsAt: opening.at }} wine={undefined} />
+          <RemindMe sale={{ ...sale, startsAt: opening.at }} wine={undefined} />
         </div>
       </StatusPanel>
     );
   }
-  if (opening.isEarly && isDrawn(event)) {
+  if (opening.isEarly && isDrawn(sale)) {
     return (
       <StatusPanel title={words.lottery.isOpen({ at })}>
         <Countdown seconds={opening.seconds} />
@@ -136,10 +136,10 @@ function Status({ event, opening, own: { entry, reload }, RemindMe }: Props) {
       </StatusPanel>
     );
   }
-  if (!opening.isEarly && event.status === "SOLD_OUT") {
+  if (!opening.isEarly && sale.status === "SOLD_OUT") {
     return (
       <StatusPanel title={text.allTaken} settled>
-        {event.waitingLine && <p>{text.canQueue}</p>}
+        {sale.waitingLine && <p>{text.canQueue}</p>}
       </StatusPanel>
     );
   }
@@ -150,19 +150,19 @@ function Status({ event, opening, own: { entry, reload }, RemindMe }: Props) {
   );
 }
 
-function Enter({ event, opening, choice, own }: Props) {
+function Enter({ sale, opening, choice, own }: Props) {
   const { problem } = own;
-  const isSoldOut = !opening.isEarly && event.status === "SOLD_OUT";
+  const isSoldOut = !opening.isEarly && sale.status === "SOLD_OUT";
   const label = () => {
     if (opening.isTooEarly) return messages.release.opensAt({ at: time(opening.at) });
     if (!isLoggedIn()) return messages.layout.signIn;
-    if (opening.isEarly && isDrawn(event)) return messages.release.lottery.enter;
-    return isSoldOut && event.waitingLine ? text.joinQueues : text.order;
+    if (opening.isEarly && isDrawn(sale)) return messages.release.lottery.enter;
+    return isSoldOut && sale.waitingLine ? text.joinQueues : text.order;
   };
   // A choice below the minimum is sent, because only the server knows whether the minimum yields.
   const isBlocked =
     opening.isTooEarly ||
-    event.status === "PAUSED" ||
+    sale.status === "PAUSED" ||
     own.isBusy ||
     (isLoggedIn() && choice.bottles === 0);
   const code = choice.acceptsFewer ? "CHOICE_SOLD_OUT" : "CHOICE_INCOMPLETE";
@@ -170,7 +170,7 @@ function Enter({ event, opening, choice, own }: Props) {
     <>
       <IfFewer
         choice={choice}
-        words={event.waitingLine ? { ...text.ifFewer, rest: text.restAndQueue } : text.ifFewer}
+        words={sale.waitingLine ? { ...text.ifFewer, rest: text.restAndQueue } : text.ifFewer}
       />
       <ChoiceBar
         choice={choice}
@@ -179,7 +179,7 @@ function Enter({ event, opening, choice, own }: Props) {
         problem={problem?.code === "SOLD_OUT" ? { ...problem, code } : problem}
         onClick={() => (isLoggedIn() ? void own.enter() : logInFirst())}
       />
-      {opening.isEarly && <LotteryRules event={{ ...event, startsAt: opening.at }} />}
+      {opening.isEarly && <LotteryRules sale={{ ...sale, startsAt: opening.at }} />}
     </>
   );
 }
@@ -187,7 +187,7 @@ function Enter({ event, opening, choice, own }: Props) {
 const unitsOf = ({ wine }: OfferItem, count: number) =>
   messages.units({ count, pack: wine.packSize });
 
-function stockOf(item: OfferItem, { waitingLine }: SaleEvent) {
+function stockOf(item: OfferItem, { waitingLine }: Sale) {
   if (item.left === undefined || item.status === "CLOSED")
     return text.inAll({ units: unitsOf(item, item.quantity) });
   if (item.status === "SCHEDULED") return text.notYet;

@@ -91,7 +91,7 @@ export function AwaitingPayment({
         ) : (
           <PayButton order={order} choices={choices} />
         )}
-        {seconds <= OFFERS_MORE_TIME && !order.eventId && !order.graceEndsAt && (
+        {seconds <= OFFERS_MORE_TIME && !order.saleId && !order.graceEndsAt && (
           <MoreTimeButton order={order} reload={reload} />
         )}
         <CancelButton order={order} reload={reload} label={messages.status.cancel} large />

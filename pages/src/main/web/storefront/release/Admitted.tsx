@@ -1,5 +1,5 @@
 import { messages } from "../../messages";
-import type { Entry, SaleEvent } from "../../common/api";
+import type { Entry, Sale } from "../../common/api";
 import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
@@ -9,7 +9,7 @@ import { PlaceReceipt } from "./PlaceReceipt";
 import { RequestMore } from "./RequestMore";
 
 type Props = {
-  event: SaleEvent;
+  sale: Sale;
   entry: Extract<Entry, { outcome: "ADMITTED" }>;
   pack: number;
   isNew: boolean;
@@ -17,7 +17,7 @@ type Props = {
 };
 
 /** The order of a customer who has got bottles of a release. */
-export function Admitted({ event, entry, pack, isNew, startAgain }: Props) {
+export function Admitted({ sale, entry, pack, isNew, startAgain }: Props) {
   const { data: order, reload } = useOrder(entry.orderId, true);
   const entries = useTimeline(order && hasEnded(order) ? order : undefined);
   const text = messages.release;
@@ -31,13 +31,13 @@ export function Admitted({ event, entry, pack, isNew, startAgain }: Props) {
             reload={reload}
             title={text.admitted({ place: entry.number, count: unitsOf(order), pack })}
           />
-          <EnterAgain event={event} order={order} startAgain={startAgain} />
+          <EnterAgain sale={sale} order={order} startAgain={startAgain} />
           <PlaceReceipt receipt={entry.receipt} />
         </>
       ) : (
         <UnderWay {...messages.status.deciding} />
       )}
-      <RequestMore pack={pack} event={event.id} isNew={isNew} />
+      <RequestMore pack={pack} sale={sale.id} isNew={isNew} />
     </>
   );
 }

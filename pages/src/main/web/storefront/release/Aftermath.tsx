@@ -1,25 +1,25 @@
 import { messages } from "../../messages";
 import { aftermathTexts } from "../../messages/later";
-import type { SaleEvent, Statistics } from "../../common/api";
+import type { Sale, Statistics } from "../../common/api";
 import { ReceiptCheck } from "./ReceiptCheck";
 import { RushChart } from "./RushChart";
 import { isDrawn } from "../../common/lottery";
 
-type Props = { event: SaleEvent; data: Statistics; pack: number };
+type Props = { sale: Sale; data: Statistics; pack: number };
 
-/** The results of an ended sale event, with the check of its admission log. */
-export function Aftermath({ event, data, pack }: Props) {
+/** The results of an ended sale, with the check of its admission log. */
+export function Aftermath({ sale, data, pack }: Props) {
   const text = aftermathTexts;
   const { requests = 0, admitted = 0, paid = 0 } = data;
   // A lottery that was cancelled has lots, but no admissions.
-  const check = (admitted > 0 || isDrawn(event)) && <ReceiptCheck event={event} />;
+  const check = (admitted > 0 || isDrawn(sale)) && <ReceiptCheck sale={sale} />;
   if (requests === 0) return <>{check}</>;
-  const start = Date.parse(event.startsAt);
+  const start = Date.parse(sale.startsAt);
   const soldOutAt = data.series.find(({ soldOut = 0 }) => soldOut > 0)?.at;
   return (
     <>
       <section class="stack" aria-labelledby="rush">
-        <h2 id="rush">{text.title({ count: requests, quantity: event.quantity, pack })}</h2>
+        <h2 id="rush">{text.title({ count: requests, quantity: sale.quantity, pack })}</h2>
         <RushChart series={data.series} />
         <dl class="stats">
           {soldOutAt && (

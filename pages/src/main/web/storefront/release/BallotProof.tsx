@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { Api, SaleEvent } from "../../common/api";
+import type { Api, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { getIfExists } from "../../common/getIfExists";
@@ -16,7 +16,7 @@ import type { OfferItem } from "../offer/OfferProps";
 import { BallotVerdict } from "./BallotVerdict";
 import { doubtAbout, verifyBallot, type Sighting, type Verdict } from "./verifyBallot";
 
-type Props = { release: SaleEvent; items: OfferItem[] };
+type Props = { release: Sale; items: OfferItem[] };
 
 /** Checks a ballot in the browser. The list can be large, so it is downloaded only on a click. */
 export function BallotProof({ release, items }: Props) {
@@ -42,16 +42,16 @@ export function BallotProof({ release, items }: Props) {
         {text.listHash} <code>{seen.listHash.replace(/.{8}\B/g, "$& ")}</code>
       </p>
       <p class="row">
-        <a href={apiPath("/api/events/{id}/lots", { id })} download="lots.ndjson">
+        <a href={apiPath("/api/sales/{id}/lots", { id })} download="lots.ndjson">
           {releaseTexts.lot.download}
         </a>
         {isDrawn && (
-          <a href={apiPath("/api/events/{id}/admissions", { id })} download="admissions.ndjson">
+          <a href={apiPath("/api/sales/{id}/admissions", { id })} download="admissions.ndjson">
             {text.downloadResult}
           </a>
         )}
         {isDrawn && ballot.listReceipt && (
-          <a href={apiPath("/api/events/{id}/outcomes", { id })} download="outcomes.ndjson">
+          <a href={apiPath("/api/sales/{id}/outcomes", { id })} download="outcomes.ndjson">
             {text.downloadOutcomes}
           </a>
         )}
@@ -81,7 +81,7 @@ function Check({ release, items, ballot, seen, isDrawn }: CheckProps) {
   const { isBusy, problem, run } = useAction();
   const { id } = release;
   const lotteryHash = announcedHash(release);
-  const event = { ...release, ballot, ...(lotteryHash && { lotteryHash }) };
+  const sale = { ...release, ballot, ...(lotteryHash && { lotteryHash }) };
   const wines = itemsOf<{ productId: string }>(release).map(({ productId }, index) => {
     const item = items.find((it) => it.productId === productId);
     return item ? titleOf(item.wine) : String(index + 1);
@@ -96,14 +96,14 @@ function Check({ release, items, ballot, seen, isDrawn }: CheckProps) {
       setVerdict(undefined);
       setProgress(0);
       const evidence = {
-        event,
+        sale,
         seen,
         receipts: String(pasted).split(/\s+/).filter(Boolean),
         findReceipt: () => ownReceipt(id),
-        keys: (await get("/api/events/receipt-keys"))["keys"] as JsonWebKey[],
-        list: download(apiPath("/api/events/{id}/lots", { id })),
-        result: isDrawn ? download(apiPath("/api/events/{id}/admissions", { id })) : undefined,
-        outcomes: download(apiPath("/api/events/{id}/outcomes", { id })),
+        keys: (await get("/api/sales/receipt-keys"))["keys"] as JsonWebKey[],
+        list: download(apiPath("/api/sales/{id}/lots", { id })),
+        result: isDrawn ? download(apiPath("/api/sales/{id}/admissions", { id })) : undefined,
+        outcomes: download(apiPath("/api/sales/{id}/outcomes", { id })),
         sha256,
       };
       setVerdict(await verifyBallot(evidence, setProgress).catch(asOutage));
@@ -156,7 +156,7 @@ function firstSighting(
 async function ownReceipt(id: string) {
   if (!isLoggedIn()) return undefined;
   return (
-    keptReceipt(id) ?? (await getIfExists(apiPath("/api/events/{id}/lots/me", { id })))?.receipt
+    keptReceipt(id) ?? (await getIfExists(apiPath("/api/sales/{id}/lots/me", { id })))?.receipt
   );
 }
 

@@ -1,5 +1,5 @@
 import { offerTexts, releaseTexts } from "../../messages/later";
-import type { Order, SaleEvent } from "../../common/api";
+import type { Order, Sale } from "../../common/api";
 import { hasEnded, isUnpaid, unitsOf } from "../../common/orderFacts";
 import { Quantity } from "../Quantity";
 import { limitOf } from "../../common/openingOf";
@@ -41,12 +41,12 @@ export const Choice = ({ wanted, minimum, limit, choose, pack }: Props) => (
   </>
 );
 
-type AgainProps = { event: SaleEvent; order: Order; startAgain: (bought: number) => void };
+type AgainProps = { sale: Sale; order: Order; startAgain: (bought: number) => void };
 
 /** Offers another entry if the customer's order has ended, or is paid and below the limit. */
-export function EnterAgain({ event, order, startAgain }: AgainProps) {
+export function EnterAgain({ sale, order, startAgain }: AgainProps) {
   const bought = hasEnded(order) ? 0 : unitsOf(order);
-  if (event.status === "CLOSED" || isUnpaid(order) || bought >= limitOf(event)) return null;
+  if (sale.status === "CLOSED" || isUnpaid(order) || bought >= limitOf(sale)) return null;
   return (
     <div class="row">
       <button class="button" type="button" onClick={() => startAgain(bought)}>

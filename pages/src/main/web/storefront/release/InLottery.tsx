@@ -14,7 +14,7 @@ import { claimsOf } from "./signedClaims";
 const text = releaseTexts.lot;
 
 type Props = {
-  event: string;
+  sale: string;
   entry: Extract<Entry, { outcome: "IN_LOTTERY" }>;
   /** Is absent for a release of several wines, whose page lists the units by wine. */
   pack?: number;
@@ -22,16 +22,16 @@ type Props = {
 };
 
 /** Keeps the first receipt of each draw. Who loses in one tier can get a lot for the next one. */
-export function keepLotReceipt(event: string, receipt: string) {
-  const kept = keptReceipt(event);
-  if (!kept || drawOf(kept) < drawOf(receipt)) keepReceipt(event, receipt);
+export function keepLotReceipt(sale: string, receipt: string) {
+  const kept = keptReceipt(sale);
+  if (!kept || drawOf(kept) < drawOf(receipt)) keepReceipt(sale, receipt);
 }
 
 const drawOf = (receipt: string) => Date.parse(claimsOf(receipt).drawAt);
 
 /** The status of a customer who waits for the draw. */
-export function InLottery({ event, entry, pack, reload }: Props) {
-  useEffect(() => keepLotReceipt(event, entry.lotReceipt), [event, entry.lotReceipt]);
+export function InLottery({ sale, entry, pack, reload }: Props) {
+  useEffect(() => keepLotReceipt(sale, entry.lotReceipt), [sale, entry.lotReceipt]);
   return (
     <StatusPanel title={text.entered}>
       <Countdown seconds={useSecondsLeft(entry.drawAt)} />
@@ -43,9 +43,9 @@ export function InLottery({ event, entry, pack, reload }: Props) {
       <p class="soft">{text.stay({ at: time(entry.drawAt) })}</p>
       <div class="row">
         <LeaveQueue
-          place={apiPath("/api/events/{id}/entries/me", { id: event })}
+          place={apiPath("/api/sales/{id}/entries/me", { id: sale })}
           reload={() => {
-            keepReceipt(event, undefined);
+            keepReceipt(sale, undefined);
             return reload();
           }}
           text={{ ...text, stay: text.keep }}
@@ -55,11 +55,11 @@ export function InLottery({ event, entry, pack, reload }: Props) {
   );
 }
 
-export const LotReceipt = ({ event }: { event: string }) => (
+export const LotReceipt = ({ sale }: { sale: string }) => (
   <div>
     <SaveReceipt
-      path={apiPath("/api/events/{id}/lots/me", { id: event })}
-      kept={() => keptReceipt(event)}
+      path={apiPath("/api/sales/{id}/lots/me", { id: sale })}
+      kept={() => keptReceipt(sale)}
       label={text.save}
       none={text.none}
     />

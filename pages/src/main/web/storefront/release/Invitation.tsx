@@ -1,5 +1,5 @@
 import { useEffect } from "preact/hooks";
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { remember } from "../../common/member";
 import { isLoggedIn, refresh } from "../../common/session";
@@ -11,7 +11,7 @@ import { advertisingTexts as text } from "../../messages/later";
  * Tells a member that a tier of the release is for a group of theirs. The merchant may have changed
  * the group since the login, so the stored member and the access token are renewed.
  */
-export function Invitation({ to: { tiers = [] } }: { to: SaleEvent }) {
+export function Invitation({ to: { tiers = [] } }: { to: Sale }) {
   const me = useLoaded(isLoggedIn() ? "/api/users/me" : undefined).data;
   const { problem, run } = useAction();
   const isInvited = tiers.some(({ groupId }) => groupId && me?.groups?.includes(groupId));

@@ -1,7 +1,7 @@
 import { useRef, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/later";
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { milliseconds } from "../../common/format";
 import { get, getText, isLoggedIn } from "../../common/session";
 import { Failure } from "../../common/Failure";
@@ -14,7 +14,7 @@ import { verifyPlace, type Verdict } from "./verifyPlace";
 import { announcedHash } from "../../common/lottery";
 
 /** Verifies a receipt against the published admission log, in the browser and not on the shop's server. */
-export function ReceiptCheck({ event }: { event: SaleEvent }) {
+export function ReceiptCheck({ sale }: { sale: Sale }) {
   const field = useRef<HTMLInputElement>(null);
   const filling = useAction();
   const [verdict, setVerdict] = useState<Verdict>();
@@ -25,7 +25,7 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
   // The receipt is fetched only on a click, because a whole crowd sees the release close.
   const fill = () =>
     void filling.run(async () => {
-      const receipt = await ownReceipt(event.id);
+      const receipt = await ownReceipt(sale.id);
       if (field.current) field.current.value = receipt;
     });
 
@@ -34,18 +34,18 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
     const receipt = new FormData(submit.currentTarget as HTMLFormElement).get("receipt");
     void run(async () => {
       const [log, keySet] = await Promise.all([
-        getText(apiPath("/api/events/{id}/admissions", { id: event.id })),
-        get("/api/events/receipt-keys"),
+        getText(apiPath("/api/sales/{id}/admissions", { id: sale.id })),
+        get("/api/sales/receipt-keys"),
       ]);
       // The OpenAPI document leaves the form of the keys to RFC 7517.
       const keys = keySet["keys"] as JsonWebKey[];
-      const loadLots = () => getText(apiPath("/api/events/{id}/lots", { id: event.id }));
+      const loadLots = () => getText(apiPath("/api/sales/{id}/lots", { id: sale.id }));
       const found = await verifyPlace(
-        event.id,
+        sale.id,
         String(receipt),
         log,
         keys,
-        announcedHash(event),
+        announcedHash(sale),
         loadLots,
       );
       const reader = member.get()?.id;
@@ -68,7 +68,7 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
             autocomplete="off"
             spellcheck={false}
             required
-            defaultValue={keptReceipt(event.id)}
+            defaultValue={keptReceipt(sale.id)}
             ref={field}
           />
         </div>
@@ -95,12 +95,12 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
       </div>
       <p class="row">
         <a
-          href={apiPath("/api/events/{id}/admissions", { id: event.id })}
+          href={apiPath("/api/sales/{id}/admissions", { id: sale.id })}
           download="admissions.ndjson"
         >
           {text.download}
         </a>
-        <a href={apiPath("/api/events/{id}/lots", { id: event.id })} download="lots.ndjson">
+        <a href={apiPath("/api/sales/{id}/lots", { id: sale.id })} download="lots.ndjson">
           {releaseTexts.lot.download}
         </a>
       </p>
@@ -110,9 +110,9 @@ export function ReceiptCheck({ event }: { event: SaleEvent }) {
 
 /** Fetches the receipt of the customer's admission, or else that of the lot. */
 async function ownReceipt(id: string) {
-  const entry = await getIfExists(apiPath("/api/events/{id}/entries/me", { id }));
+  const entry = await getIfExists(apiPath("/api/sales/{id}/entries/me", { id }));
   if (entry?.outcome === "ADMITTED" && entry.receipt) return entry.receipt;
-  return (await get(apiPath("/api/events/{id}/lots/me", { id }))).receipt;
+  return (await get(apiPath("/api/sales/{id}/lots/me", { id }))).receipt;
 }
 
 function Result({ of: verdict }: { of: Verdict }) {

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { now } from "../../common/clock";
 import { number, money } from "../../common/format";
 import { Page } from "../../common/Page";
@@ -26,40 +26,40 @@ import { RemindMe } from "./RemindMe";
 /**
  * Returns how often the release is polled, in milliseconds. A connected page has it pushed instead.
  */
-function pace(event: SaleEvent) {
-  if (event.status === "CLOSED") return undefined;
-  if (event.ballot) return 30_000;
-  return Date.parse(openingOf(event)) - now() > 60_000 ? 30_000 : 5_000;
+function pace(sale: Sale) {
+  if (sale.status === "CLOSED") return undefined;
+  if (sale.ballot) return 30_000;
+  return Date.parse(openingOf(sale)) - now() > 60_000 ? 30_000 : 5_000;
 }
 
-/** The page of a sale event, which is used before, during and after the sale. */
+/** The page of a sale, which is used before, during and after the sale. */
 export function ReleasePage({ id }: { id: string }) {
-  const loaded = useLoaded(apiPath("/api/events/{id}", { id }), pace, true);
-  const event = loaded.data;
-  const story = <Story of={useLoaded(apiPath("/api/events/{id}/story", { id })).data} />;
-  if (!event) return <Unloaded loaded={loaded} />;
-  if (!hasWineList(event)) return <OneWine event={event} reload={loaded.reload} story={story} />;
-  return <LaterPage name="offer" params={{ event, reload: loaded.reload, story, RemindMe }} />;
+  const loaded = useLoaded(apiPath("/api/sales/{id}", { id }), pace, true);
+  const sale = loaded.data;
+  const story = <Story of={useLoaded(apiPath("/api/sales/{id}/story", { id })).data} />;
+  if (!sale) return <Unloaded loaded={loaded} />;
+  if (!hasWineList(sale)) return <OneWine sale={sale} reload={loaded.reload} story={story} />;
+  return <LaterPage name="offer" params={{ sale, reload: loaded.reload, story, RemindMe }} />;
 }
 
-type Props = { event: SaleEvent; reload: () => Promise<void>; story: ComponentChildren };
+type Props = { sale: Sale; reload: () => Promise<void>; story: ComponentChildren };
 
-function OneWine({ event, reload, story }: Props) {
-  const product = useLoaded(apiPath("/api/products/{id}", { id: event.productId }));
+function OneWine({ sale, reload, story }: Props) {
+  const product = useLoaded(apiPath("/api/products/{id}", { id: sale.productId }));
   const wine = product.data;
   const results = useLoaded(
-    event.status === "CLOSED"
-      ? apiPath("/api/events/{id}/statistics", { id: event.id })
+    sale.status === "CLOSED"
+      ? apiPath("/api/sales/{id}/statistics", { id: sale.id })
       : undefined,
   );
-  const hasGroup = !!event.tiers?.some((tier) => tier.groupId);
-  const later = useLaterPages(hasGroup || event.status === "CLOSED");
+  const hasGroup = !!sale.tiers?.some((tier) => tier.groupId);
+  const later = useLaterPages(hasGroup || sale.status === "CLOSED");
   const wasShown = useRef(false);
   if (!wine) return <Unloaded loaded={product} />;
   // The page waits for the results of a closed release, because showing them later would push the
   // rest of the page down.
   if (
-    event.status === "CLOSED" &&
+    sale.status === "CLOSED" &&
     !wasShown.current &&
     (!later || (!results.data && !results.problem))
   )
@@ -67,16 +67,16 @@ function OneWine({ event, reload, story }: Props) {
   wasShown.current = true;
 
   const text = messages.release;
-  const isUpcoming = event.status === "SCHEDULED";
+  const isUpcoming = sale.status === "SCHEDULED";
   return (
     <Page title={text.title({ wine: titleOf(wine) })}>
       <div class="product">
         <div class="bottle">
           <Bottle of={wine} isLarge />
           <p class="stock">
-            <b>{number(isUpcoming ? event.quantity : event.remaining)}</b>{" "}
+            <b>{number(isUpcoming ? sale.quantity : sale.remaining)}</b>{" "}
             {isUpcoming
-              ? text.units({ count: event.quantity, pack: wine.packSize })
+              ? text.units({ count: sale.quantity, pack: wine.packSize })
               : messages.left({ pack: wine.packSize })}
           </p>
         </div>
@@ -84,22 +84,22 @@ function OneWine({ event, reload, story }: Props) {
           <h1 class="name">{titleOf(wine)}</h1>
           <p class="soft">
             {text.terms({
-              price: money(event.price ?? wine.price),
-              perCustomer: limitOf(event),
+              price: money(sale.price ?? wine.price),
+              perCustomer: limitOf(sale),
               pack: wine.packSize,
-              isDrawn: isDrawn(event),
+              isDrawn: isDrawn(sale),
             })}
-            <PerLitre price={event.price ?? wine.price} of={wine} />
+            <PerLitre price={sale.price ?? wine.price} of={wine} />
           </p>
         </header>
         <div class="stack wider">
-          <WhoMayEnter event={event} />
-          <ConfirmEmailNotice event={event} />
-          {hasGroup && typeof later === "object" && <later.Invitation to={event} />}
-          <ReleaseStatus event={event} wine={wine} reload={reload} />
-          <Tiers event={event} pack={wine.packSize} />
+          <WhoMayEnter sale={sale} />
+          <ConfirmEmailNotice sale={sale} />
+          {hasGroup && typeof later === "object" && <later.Invitation to={sale} />}
+          <ReleaseStatus sale={sale} wine={wine} reload={reload} />
+          <Tiers sale={sale} pack={wine.packSize} />
           {results.data && later && later !== "failed" && (
-            <later.Aftermath pack={wine.packSize} event={event} data={results.data} />
+            <later.Aftermath pack={wine.packSize} sale={sale} data={results.data} />
           )}
           {story}
           <section class="stack" aria-labelledby="about">

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { canPayOffline } from "../../common/shop";
 import { messages } from "../../messages";
-import type { SaleEvent, Wine } from "../../common/api";
+import type { Sale, Wine } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { longDay, time, money } from "../../common/format";
 import { isLoggedIn } from "../../common/session";
@@ -30,24 +30,24 @@ const LotReceipt = laterPart((later) => later.LotReceipt);
 const Waiting = laterPart((later) => later.Waiting);
 const WaitingRoom = laterPart((later) => later.WaitingRoom);
 
-type Props = { event: SaleEvent; wine: Wine; reload: () => Promise<void> };
+type Props = { sale: Sale; wine: Wine; reload: () => Promise<void> };
 
-/** The status of the event and of the customer's entry, with the button to enter. */
-export function ReleaseStatus({ event, wine, reload }: Props) {
-  const chosen = useWanted(event, wine.packSize);
+/** The status of the sale and of the customer's entry, with the button to enter. */
+export function ReleaseStatus({ sale, wine, reload }: Props) {
+  const chosen = useWanted(sale, wine.packSize);
   const request = chosen.wanted.quantity > 1 ? chosen.wanted : { quantity: 1 };
-  const own = useEntry(event, reload, request, chosen.bought > 0);
-  const mayHaveLot = isDrawn(event) && isLoggedIn() && mayHavePlace(event.id);
+  const own = useEntry(sale, reload, request, chosen.bought > 0);
+  const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHavePlace(sale.id);
   return (
     <>
-      <Status event={event} wine={wine} own={own} chosen={chosen} />
-      {mayHaveLot && own.entry?.outcome !== "ADMITTED" && <LotReceipt event={event.id} />}
+      <Status sale={sale} wine={wine} own={own} chosen={chosen} />
+      {mayHaveLot && own.entry?.outcome !== "ADMITTED" && <LotReceipt sale={sale.id} />}
     </>
   );
 }
 
 function Status({
-  event,
+  sale,
   wine,
   own,
   chosen,
@@ -58,16 +58,16 @@ function Status({
   const { entry, isNew, enter, reload, isBusy } = own;
   const { quantity, acceptsFewer } = chosen.wanted;
   const choice = isLoggedIn() && chosen.limit > 1 && <Choice {...chosen} pack={wine.packSize} />;
-  const opensAt = openingOf(event);
+  const opensAt = openingOf(sale);
   const secondsLeft = useSecondsLeft(opensAt);
-  const price = (event.price ?? wine.price) * quantity;
+  const price = (sale.price ?? wine.price) * quantity;
   const delivery = useDeliveryCost(price);
   const total = price + delivery.cost;
   const text = messages.release;
   // An entry is often refused as sold out before the release's new status arrives. The page then
   // treats the release as sold out until the next status arrives.
   const [refusedAt, wantedAll] = useMemo(
-    () => [event, quantity > 1 && !acceptsFewer] as const,
+    () => [sale, quantity > 1 && !acceptsFewer] as const,
     [own.problem],
   );
   // A customer who wanted all units or none may still get fewer.
@@ -75,9 +75,9 @@ function Status({
     own.problem?.code === "SOLD_OUT" && wantedAll
       ? { ...own.problem, code: "TOO_FEW" }
       : own.problem;
-  const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === event;
-  if (event.cancellationMessage) {
-    return <Cancelled words={event.cancellationMessage} />;
+  const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === sale;
+  if (sale.cancellationMessage) {
+    return <Cancelled words={sale.cancellationMessage} />;
   }
   if (entry?.outcome === "ADMITTED") {
     const startAgain = (bought: number) => {
@@ -86,7 +86,7 @@ function Status({
     };
     return (
       <Admitted
-        event={event}
+        sale={sale}
         entry={entry}
         pack={wine.packSize}
         isNew={isNew}
@@ -94,31 +94,31 @@ function Status({
       />
     );
   }
-  if (event.status === "CLOSED") {
+  if (sale.status === "CLOSED") {
     return <StatusPanel title={text.closed} settled />;
   }
   if (entry?.outcome === "QUEUED")
-    return <WaitingRoom pack={wine.packSize} event={event} entry={entry} reload={reload} />;
+    return <WaitingRoom pack={wine.packSize} sale={sale} entry={entry} reload={reload} />;
   if (entry?.outcome === "WAITING") {
-    return <Waiting pack={wine.packSize} event={event} position={entry.position} reload={reload} />;
+    return <Waiting pack={wine.packSize} sale={sale} position={entry.position} reload={reload} />;
   }
-  const isEarly = (event.status === "SCHEDULED" || opensAt !== event.startsAt) && secondsLeft > 0;
-  if (isEarly && secondsLeft > lotterySeconds(event) && entry?.outcome !== "IN_LOTTERY") {
+  const isEarly = (sale.status === "SCHEDULED" || opensAt !== sale.startsAt) && secondsLeft > 0;
+  if (isEarly && secondsLeft > lotterySeconds(sale) && entry?.outcome !== "IN_LOTTERY") {
     return (
       <Before
         wine={wine}
-        event={{ ...event, startsAt: opensAt }}
+        sale={{ ...sale, startsAt: opensAt }}
         seconds={secondsLeft}
         choice={choice}
       />
     );
   }
-  if (event.status === "PAUSED") return <UnderWay {...text.paused} />;
+  if (sale.status === "PAUSED") return <UnderWay {...text.paused} />;
 
   if (entry?.outcome === "IN_LOTTERY")
-    return <InLottery event={event.id} entry={entry} pack={wine.packSize} reload={reload} />;
+    return <InLottery sale={sale.id} entry={entry} pack={wine.packSize} reload={reload} />;
   const take = () => (isLoggedIn() ? void enter() : logInFirst());
-  if (isEarly && isDrawn(event)) {
+  if (isEarly && isDrawn(sale)) {
     return (
       <StatusPanel title={text.lottery.isOpen({ at: time(opensAt) })}>
         <Countdown seconds={secondsLeft} />
@@ -133,16 +133,16 @@ function Status({
       </StatusPanel>
     );
   }
-  if (!isEarly && (event.status === "SOLD_OUT" || isJustSoldOut)) {
+  if (!isEarly && (sale.status === "SOLD_OUT" || isJustSoldOut)) {
     return (
-      <StatusPanel title={text.soldOut({ count: event.quantity, pack: wine.packSize })} settled>
-        {!isJustSoldOut && <Unpaid event={event} />}
-        {event.waitingLine && choice}
+      <StatusPanel title={text.soldOut({ count: sale.quantity, pack: wine.packSize })} settled>
+        {!isJustSoldOut && <Unpaid sale={sale} />}
+        {sale.waitingLine && choice}
         <Failure of={problem} />
         <div class="row">
-          {event.waitingLine && (
+          {sale.waitingLine && (
             <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
-              {text.joinLine({ place: event.waiting + 1 })}
+              {text.joinLine({ place: sale.waiting + 1 })}
             </button>
           )}
           <a class="button" href="/">
@@ -161,7 +161,7 @@ function Status({
           ? text.take({ count: quantity, pack: wine.packSize })
           : messages.layout.signIn}
       </button>
-      <Tally count={event.remaining} of={event.quantity} />
+      <Tally count={sale.remaining} of={sale.quantity} />
       <p class="soft">
         {text.oneClick({ price: money(total), canPayOffline })} {delivery.note}
       </p>
@@ -169,23 +169,23 @@ function Status({
   );
 }
 
-type BeforeProps = { event: SaleEvent; wine: Wine; seconds: number; choice: ComponentChildren };
+type BeforeProps = { sale: Sale; wine: Wine; seconds: number; choice: ComponentChildren };
 
-function Before({ event, wine, seconds, choice }: BeforeProps) {
+function Before({ sale, wine, seconds, choice }: BeforeProps) {
   const text = messages.release;
-  const start = time(event.startsAt);
+  const start = time(sale.startsAt);
   return (
-    <StatusPanel title={text.opens({ date: longDay(event.startsAt), at: start })}>
+    <StatusPanel title={text.opens({ date: longDay(sale.startsAt), at: start })}>
       <Countdown seconds={seconds} />
       {choice}
       <button class="button primary large" type="button" aria-disabled="true">
         {text.opensAt({ at: start })}
       </button>
-      <Checklist event={event} />
+      <Checklist sale={sale} />
       <div class="row">
-        <RemindMe event={event} wine={wine} />
+        <RemindMe sale={sale} wine={wine} />
       </div>
-      <LotteryRules event={event} />
+      <LotteryRules sale={sale} />
     </StatusPanel>
   );
 }

@@ -1,7 +1,7 @@
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { ballotTexts, releaseTexts } from "../../messages/later";
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { dayAndTime, money } from "../../common/format";
 import { byDeadline, deadlineText, type Deadline } from "../../common/nextDeadline";
 import { openingOf } from "../../common/openingOf";
@@ -13,29 +13,29 @@ import { titleOf } from "../../common/wineTexts";
 import { PerLitre } from "../../common/Price";
 import { CURRENT_SALES, hasWineList, summaryOf, itemsOf } from "../../common/sales";
 
-/** All sale events, the next one first. */
+/** All sales, the next one first. */
 export function ReleasesPage() {
-  const loaded = useLoaded(apiPath("/api/events", { size: 100 }), () => 30_000);
+  const loaded = useLoaded(apiPath("/api/sales", { size: 100 }), () => 30_000);
   const current = useLoaded(CURRENT_SALES, () => 30_000);
   if (!loaded.data) return <Unloaded loaded={loaded} />;
   if (!current.data) return <Unloaded loaded={current} />;
   const text = releaseTexts.releases;
   const coming = byDeadline(current.data.content, openingOf);
   const ended = loaded.data.content
-    .filter(({ id }) => !coming.some(({ event }) => event.id === id))
+    .filter(({ id }) => !coming.some(({ sale }) => sale.id === id))
     .filter(({ status }) => status === "CLOSED")
     .sort((a, b) => b.startsAt.localeCompare(a.startsAt));
-  const events = [...coming, ...ended.map((event) => ({ event }))];
+  const sales = [...coming, ...ended.map((sale) => ({ sale }))];
   return (
     <Page title={text.title} class="account stack">
       <h1>{text.title}</h1>
       <p>
         {text.detail} <a href="/first-come">{messages.layout.firstCome}</a>
       </p>
-      {events.length === 0 && <p>{text.none}</p>}
+      {sales.length === 0 && <p>{text.none}</p>}
       <ul class="lines">
-        {events.map((row) => (
-          <Row key={row.event.id} {...row} />
+        {sales.map((row) => (
+          <Row key={row.sale.id} {...row} />
         ))}
       </ul>
     </Page>
@@ -48,25 +48,25 @@ const LOOKS = {
   PAUSED: "warning",
   SOLD_OUT: "ended",
   CLOSED: "ended",
-} satisfies Record<SaleEvent["status"], string>;
+} satisfies Record<Sale["status"], string>;
 
-function Row({ event, deadline }: { event: SaleEvent; deadline?: Deadline }) {
-  const { data: wine, problem } = useLoaded(apiPath("/api/products/{id}", { id: event.productId }));
-  const hasList = hasWineList(event);
-  if (problem?.code === "PRODUCT_NOT_FOUND" && itemsOf(event).length === 1) return null;
-  const price = itemsOf(event).length > 1 ? undefined : (event.price ?? wine?.price);
+function Row({ sale, deadline }: { sale: Sale; deadline?: Deadline }) {
+  const { data: wine, problem } = useLoaded(apiPath("/api/products/{id}", { id: sale.productId }));
+  const hasList = hasWineList(sale);
+  if (problem?.code === "PRODUCT_NOT_FOUND" && itemsOf(sale).length === 1) return null;
+  const price = itemsOf(sale).length > 1 ? undefined : (sale.price ?? wine?.price);
   return (
     <li class="line">
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div>
-        <a class="name" href={`/events/${event.id}`}>
-          {wine && !hasList ? titleOf(wine) : event.name}
+        <a class="name" href={`/sales/${sale.id}`}>
+          {wine && !hasList ? titleOf(wine) : sale.name}
         </a>
         <p class="soft">
-          {deadline ? deadlineText(deadline) : `${dayAndTime(event.startsAt)},`}{" "}
+          {deadline ? deadlineText(deadline) : `${dayAndTime(sale.startsAt)},`}{" "}
           {hasList
-            ? summaryOf(event)
-            : messages.units({ count: event.quantity, pack: wine?.packSize ?? 1 })}
+            ? summaryOf(sale)
+            : messages.units({ count: sale.quantity, pack: wine?.packSize ?? 1 })}
         </p>
       </div>
       <span>
@@ -74,10 +74,10 @@ function Row({ event, deadline }: { event: SaleEvent; deadline?: Deadline }) {
         <PerLitre price={price} of={wine} />
       </span>
       <div class="row">
-        <span class={`badge ${LOOKS[event.status]}`}>
-          {event.ballot && event.status !== "CLOSED"
-            ? ballotTexts.stage({ stage: event.ballot.stage })
-            : releaseTexts.releases.statuses[event.status]}
+        <span class={`badge ${LOOKS[sale.status]}`}>
+          {sale.ballot && sale.status !== "CLOSED"
+            ? ballotTexts.stage({ stage: sale.ballot.stage })
+            : releaseTexts.releases.statuses[sale.status]}
         </span>
       </div>
     </li>

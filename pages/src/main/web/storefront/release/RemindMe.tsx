@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
-import type { SaleEvent, Wine } from "../../common/api";
+import type { Sale, Wine } from "../../common/api";
 import { laterPart } from "../laterPart";
 import { reminderKey } from "./reminderKey";
 
@@ -10,14 +10,14 @@ const Reminder = laterPart((later) => later.Reminder);
  * The button that asks for a reminder. It sends no request until it is pressed, because all
  * customers who wait for the release see it.
  *
- * @param event the release, with `startsAt` set to the time at which it opens to this customer
+ * @param sale the release, with `startsAt` set to the time at which it opens to this customer
  */
-export function RemindMe(props: { event: SaleEvent; wine: Wine | undefined }) {
+export function RemindMe(props: { sale: Sale; wine: Wine | undefined }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
       <button class="button" type="button" onClick={() => setOpen(true)}>
-        {messages.release.remindMe({ isSet: !!localStorage.getItem(reminderKey(props.event.id)) })}
+        {messages.release.remindMe({ isSet: !!localStorage.getItem(reminderKey(props.sale.id)) })}
       </button>
       {isOpen && <Reminder {...props} onClose={() => setOpen(false)} />}
     </>

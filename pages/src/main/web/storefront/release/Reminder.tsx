@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { releaseTexts } from "../../messages/later";
-import type { SaleEvent, Wine } from "../../common/api";
+import type { Sale, Wine } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
 import { member } from "../../common/member";
@@ -11,15 +11,15 @@ import { PasskeyOffer } from "../account/Passkeys";
 import { calendarEntry } from "./calendarEntry";
 import { reminderKey } from "./reminderKey";
 
-type Props = { event: SaleEvent; wine: Wine | undefined; onClose: () => void };
+type Props = { sale: Sale; wine: Wine | undefined; onClose: () => void };
 
 export async function cancelReminder(release: string) {
-  await call("DELETE", apiPath("/api/events/{id}/reminder", { id: release }));
+  await call("DELETE", apiPath("/api/sales/{id}/reminder", { id: release }));
   localStorage.removeItem(reminderKey(release));
 }
 
 /** Asks for the reminder of a release, and offers its calendar entry. */
-export function Reminder({ event, wine, onClose }: Props) {
+export function Reminder({ sale, wine, onClose }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [isSet, setSet] = useState(false);
   const { isBusy, problem, run } = useAction();
@@ -28,8 +28,8 @@ export function Reminder({ event, wine, onClose }: Props) {
   const close = () => dialog.current!.close();
 
   const request = async () => {
-    await call("PUT", apiPath("/api/events/{id}/reminder", { id: event.id }));
-    localStorage.setItem(reminderKey(event.id), "set");
+    await call("PUT", apiPath("/api/sales/{id}/reminder", { id: sale.id }));
+    localStorage.setItem(reminderKey(sale.id), "set");
     setSet(true);
   };
 
@@ -41,10 +41,10 @@ export function Reminder({ event, wine, onClose }: Props) {
   return (
     <dialog ref={dialog} aria-labelledby={id} onClose={onClose}>
       <div class="stack">
-        <h2 id={id}>{text.title({ day: longDay(event.startsAt), time: time(event.startsAt) })}</h2>
+        <h2 id={id}>{text.title({ day: longDay(sale.startsAt), time: time(sale.startsAt) })}</h2>
         <p role="status">
           {isSet && text.isSet({ email: member.get()?.email ?? "" })}
-          {!isLoggedIn() && <a href={`/login?then=/events/${event.id}`}>{text.logIn}</a>}
+          {!isLoggedIn() && <a href={`/login?then=/sales/${sale.id}`}>{text.logIn}</a>}
         </p>
         {problem?.code === "RELEASE_NOT_PLANNED" ? (
           <p class="notice" role="alert">
@@ -54,7 +54,7 @@ export function Reminder({ event, wine, onClose }: Props) {
           <Failure of={problem} />
         )}
         <div class="row">
-          <a class="button primary" {...calendarEntry(event, wine)}>
+          <a class="button primary" {...calendarEntry(sale, wine)}>
             {text.addToCalendar}
           </a>
           {isSet && (
@@ -62,7 +62,7 @@ export function Reminder({ event, wine, onClose }: Props) {
               class="button"
               type="button"
               aria-disabled={isBusy}
-              onClick={() => void run(() => cancelReminder(event.id).then(close))}
+              onClick={() => void run(() => cancelReminder(sale.id).then(close))}
             >
               {text.cancel}
             </button>

@@ -13,7 +13,7 @@ type Props = {
   /** The bottles in one unit of the wine. */
   pack: number;
 
-  event: string;
+  sale: string;
   /** Names the wine if the offer has several. */
   productId?: string;
   detail?: string;
@@ -27,9 +27,9 @@ type Props = {
 /**
  * Lets the customer say how many more bottles they would like. Staff grant them after the release.
  */
-export function RequestMore({ event, productId, detail, isNew, pack }: Props) {
-  const path = apiPath("/api/events/{id}/allocation-requests/me", {
-    id: event,
+export function RequestMore({ sale, productId, detail, isNew, pack }: Props) {
+  const path = apiPath("/api/sales/{id}/allocation-requests/me", {
+    id: sale,
     ...(productId && { productId }),
   });
   const [mayExist, setMayExist] = useState(!isNew);

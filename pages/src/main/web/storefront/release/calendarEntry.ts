@@ -1,4 +1,4 @@
-import type { SaleEvent, Wine } from "../../common/api";
+import type { Sale, Wine } from "../../common/api";
 import { now } from "../../common/clock";
 import { shop } from "../../common/shop";
 import { titleOf } from "../../common/wineTexts";
@@ -6,9 +6,9 @@ import { titleOf } from "../../common/wineTexts";
 /** The entry marks the start. A release may last a week, which would fill the calendar. */
 const LENGTH = 15 * 60_000;
 
-/** A link to a calendar entry for the start of a sale event (RFC 5545). */
+/** A link to a calendar entry for the start of a sale (RFC 5545). */
 export function calendarEntry(
-  { id, name, startsAt, items = [] }: SaleEvent,
+  { id, name, startsAt, items = [] }: Sale,
   wine: Wine | undefined,
 ) {
   const utc = (at: string | number) => new Date(at).toISOString().replace(/[-:]|\.\d+/g, "");
@@ -26,7 +26,7 @@ export function calendarEntry(
     `DTSTART:${utc(startsAt)}`,
     `DTEND:${utc(Date.parse(startsAt) + LENGTH)}`,
     `SUMMARY:${escaped}`,
-    `URL:${location.origin}/events/${id}`,
+    `URL:${location.origin}/sales/${id}`,
     "BEGIN:VALARM",
     "ACTION:DISPLAY",
     `DESCRIPTION:${escaped}`,

@@ -1,7 +1,7 @@
 /** What the pages of a release of one wine and of several wines share. */
 
 import { messages } from "../../messages";
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { duration, time } from "../../common/format";
 import { announcedHash, lotterySeconds } from "../../common/lottery";
 import { isLoggedIn } from "../../common/session";
@@ -19,7 +19,7 @@ export const Cancelled = ({ words }: { words: string }) => (
 );
 
 /** What the customer has to do before the opening. */
-export function Checklist({ event }: { event: SaleEvent }) {
+export function Checklist({ sale }: { sale: Sale }) {
   const isMember = isLoggedIn();
 
   return (
@@ -28,17 +28,17 @@ export function Checklist({ event }: { event: SaleEvent }) {
         {isMember ? (
           text.signedIn
         ) : (
-          <a href={`/login?then=/events/${event.id}`}>{text.signInNow}</a>
+          <a href={`/login?then=/sales/${sale.id}`}>{text.signInNow}</a>
         )}
       </li>
     </ul>
   );
 }
 
-export function LotteryRules({ event }: { event: SaleEvent }) {
-  const start = time(event.startsAt);
-  const lottery = lotterySeconds(event);
-  const hash = announcedHash(event);
+export function LotteryRules({ sale }: { sale: Sale }) {
+  const start = time(sale.startsAt);
+  const lottery = lotterySeconds(sale);
+  const hash = announcedHash(sale);
   return (
     <>
       {" "}
@@ -61,5 +61,5 @@ export function LotteryRules({ event }: { event: SaleEvent }) {
 }
 
 /** The number of bottles that may become available again. */
-export const Unpaid = ({ event: { unpaid } }: { event: SaleEvent }) =>
+export const Unpaid = ({ sale: { unpaid } }: { sale: Sale }) =>
   unpaid === undefined ? null : <p>{text.unpaid({ count: unpaid, pack: 1 })}</p>;

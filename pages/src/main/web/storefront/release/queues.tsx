@@ -1,5 +1,5 @@
 import { messages } from "../../messages";
-import type { Entry, SaleEvent } from "../../common/api";
+import type { Entry, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { duration, ordinalEnding, secondsOf } from "../../common/format";
 import { LeaveQueue } from "../LeaveQueue";
@@ -9,11 +9,11 @@ import { Unpaid } from "./parts";
 export function WaitingRoom(props: {
   /** Is absent for a release of several wines. */
   pack?: number;
-  event: SaleEvent;
+  sale: Sale;
   entry: Extract<Entry, { outcome: "QUEUED" }>;
   reload: () => Promise<unknown>;
 }) {
-  const { event, entry } = props;
+  const { sale, entry } = props;
   const text = messages.release.waitingRoom;
   return (
     <StatusPanel title={text.title}>
@@ -26,12 +26,12 @@ export function WaitingRoom(props: {
         <strong>{text.turn({ seconds: entry.retryAfter })}</strong>
       </p>
       {props.pack && (
-        <p>{text.left({ left: event.remaining, ahead: entry.position - 1, pack: props.pack })}</p>
+        <p>{text.left({ left: sale.remaining, ahead: entry.position - 1, pack: props.pack })}</p>
       )}
       <p class="soft">{text.placeIsKept}</p>
       <div class="row">
         <LeaveQueue
-          place={apiPath("/api/events/{id}/entries/me", { id: event.id })}
+          place={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
           reload={props.reload}
         />
       </div>
@@ -41,28 +41,28 @@ export function WaitingRoom(props: {
 
 type WaitlistProps = {
   pack: number;
-  event: SaleEvent;
+  sale: Sale;
   position: number;
   reload: () => Promise<unknown>;
 };
 
-export function Waiting({ event, position, reload, pack }: WaitlistProps) {
+export function Waiting({ sale, position, reload, pack }: WaitlistProps) {
   const text = messages.release;
   return (
-    <StatusPanel title={text.inLine({ count: event.quantity, pack })}>
+    <StatusPanel title={text.inLine({ count: sale.quantity, pack })}>
       <p class="number">
         {position}
         <small>{ordinalEnding(position)}</small>
       </p>
-      <Unpaid event={event} />
+      <Unpaid sale={sale} />
       <p class="soft">
         {text.inLineDetail}{" "}
-        {event.paymentWindow &&
-          text.timeToPay({ window: duration(secondsOf(event.paymentWindow)) })}
+        {sale.paymentWindow &&
+          text.timeToPay({ window: duration(secondsOf(sale.paymentWindow)) })}
       </p>
       <div class="row">
         <LeaveQueue
-          place={apiPath("/api/events/{id}/entries/me", { id: event.id })}
+          place={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
           reload={reload}
         />
       </div>

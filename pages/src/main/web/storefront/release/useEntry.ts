@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import type { Api, Entry, SaleEvent } from "../../common/api";
+import type { Api, Entry, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { isConnected, useChanges } from "../../common/live";
@@ -11,7 +11,7 @@ import { useAction } from "../../common/useAction";
 import { lotterySeconds } from "../../common/lottery";
 import { itemsOf } from "../../common/sales";
 
-/** The event may open up to this many milliseconds after its start. */
+/** The sale may open up to this many milliseconds after its start. */
 const OPENS_WITHIN = 10_000;
 
 /** Changes of position are pushed only to this many customers at the front of the waitlist. */
@@ -20,21 +20,21 @@ const POSITIONS_SENT = 200;
 const POSITION_PACE = 20_000;
 
 /**
- * The customer's entry in a sale event, and the function that enters.
+ * The customer's entry in a sale, and the function that enters.
  *
  * @param request has to outlast a reload, because only the same request fetches the result of a
  *   lottery
  * @param wantsMore whether the customer enters again, and may still have an earlier entry
  */
 export function useEntry(
-  event: SaleEvent,
-  reloadEvent: () => Promise<void>,
+  sale: Sale,
+  reloadSale: () => Promise<void>,
   request: Api["NewEntry"],
   wantsMore: boolean,
 ) {
-  const path = apiPath("/api/events/{id}/entries", { id: event.id });
-  const ownPath = apiPath("/api/events/{id}/entries/me", { id: event.id });
-  const [isBack, setBack] = useState(isLoggedIn() && mayHavePlace(event.id));
+  const path = apiPath("/api/sales/{id}/entries", { id: sale.id });
+  const ownPath = apiPath("/api/sales/{id}/entries/me", { id: sale.id });
+  const [isBack, setBack] = useState(isLoggedIn() && mayHavePlace(sale.id));
   const before = useLoaded(isBack ? ownPath : undefined);
   /** Null if the entry has ended since the page was opened. */
   const [entered, setEntered] = useState<Entry | null>();
@@ -52,7 +52,7 @@ export function useEntry(
 
   const enter = () =>
     run(async () => {
-      rememberPlace(event.id);
+      rememberPlace(sale.id);
       const ticket = entry?.outcome === "QUEUED" ? entry.ticket : undefined;
       for (;;) {
         try {
@@ -63,16 +63,16 @@ export function useEntry(
             setBack(true);
             return setEntered(await call("GET", ownPath));
           }
-          const openings = [event, ...(event.tiers ?? [])].map((it) =>
+          const openings = [sale, ...(sale.tiers ?? [])].map((it) =>
             Date.parse("opensAt" in it ? it.opensAt : it.startsAt),
           );
-          const early = 1000 * lotterySeconds(event);
+          const early = 1000 * lotterySeconds(sale);
           const isOpening = openings
             .flatMap((at) => [at - early, at])
             .some((at) => Math.abs(now() - at) < OPENS_WITHIN);
-          if (code !== "EVENT_NOT_OPEN" || !isOpening) {
+          if (code !== "SALE_NOT_OPEN" || !isOpening) {
             if (entry?.outcome === "IN_LOTTERY") setEntered(null);
-            if (!isConnected()) void reloadEvent();
+            if (!isConnected()) void reloadSale();
             throw error;
           }
           await new Promise((resolve) => setTimeout(resolve, 250 + Math.random() * 250));
@@ -89,7 +89,7 @@ export function useEntry(
   }, [entry]);
 
   // A release of several wines pushes no positions, because a push does not name its wine.
-  const hasWaitlists = itemsOf(event).length > 1;
+  const hasWaitlists = itemsOf(sale).length > 1;
   useEffect(() => {
     if (lastPosition(entry) <= (hasWaitlists ? 0 : POSITIONS_SENT)) return;
     const pace = POSITION_PACE * (1 + Math.random());
@@ -98,7 +98,7 @@ export function useEntry(
   }, [entry]);
 
   useChanges((change) => {
-    if (change ? change.id === event.id : lastPosition(entry) > 0) {
+    if (change ? change.id === sale.id : lastPosition(entry) > 0) {
       if (change?.status === "WAITING" && change.position) {
         setEntered({ outcome: "WAITING", position: change.position });
       } else if (change?.status === "LEFT" && entry?.outcome === "WAITING" && !wantsMore) {
@@ -110,7 +110,7 @@ export function useEntry(
     }
   });
 
-  const reload = () => Promise.all([find(), reloadEvent()]);
+  const reload = () => Promise.all([find(), reloadSale()]);
 
   return {
     entry,

@@ -6,7 +6,7 @@
 import { followOutcomes, takes } from "./ballotOutcomes.js";
 import { signedClaims } from "./signedClaims.js";
 
-/** @import { Api, BallotView, SaleEvent } from "../../common/api" */
+/** @import { Api, BallotView, Sale } from "../../common/api" */
 /** @import { Account, Lot, Outcome, Ranking } from "./ballotOutcomes.js" */
 
 /** drand's public chain. If a ballot names it, these values replace those that the shop sends. */
@@ -55,7 +55,7 @@ const BATCH = 2000;
  * @property {number} at in milliseconds of the device's own clock
  *
  * @typedef {object} Evidence
- * @property {SaleEvent & { ballot: BallotView }} event
+ * @property {Sale & { ballot: BallotView }} sale
  * @property {Sighting} seen
  * @property {string[]} receipts of a lot or of the list
  * @property {() => Promise<string | undefined>} [findReceipt] is asked if none of them is of a lot
@@ -65,7 +65,7 @@ const BATCH = 2000;
  * @property {Pieces | undefined} outcomes optional for the script
  * @property {(text: string) => string | Promise<string>} sha256 returns hexadecimal digits
  *
- * @typedef {"NOT_SIGNED" | "OTHER_EVENT" | "LIST_CHANGED" | "OTHER_TERMS" | "NOT_IN_LIST"
+ * @typedef {"NOT_SIGNED" | "OTHER_SALE" | "LIST_CHANGED" | "OTHER_TERMS" | "NOT_IN_LIST"
  *   | "OTHER_LOTTERY" | "OTHER_BEACON" | "OTHER_RESULT" | "OTHER_OUTCOME"} Fault
  *
  * @typedef {"NO_BEACON" | "OTHER_CHAIN" | "CLOSED_LATE" | "SEEN_LATE"} Doubt Why a draw that was
@@ -111,8 +111,8 @@ function demand(holds, fault, detail) {
  * @returns {Promise<Verdict>}
  */
 export async function verifyBallot(evidence, report = () => {}) {
-  const { event, seen, result } = evidence;
-  const work = (event.ballot.entries + 1) * (result ? winesOf(event).length + 1 : 1);
+  const { sale, seen, result } = evidence;
+  const work = (sale.ballot.entries + 1) * (result ? winesOf(sale).length + 1 : 1);
   let done = 0;
   const advance = (/** @type {number} */ lots) => report(Math.min(1, (done += lots) / work));
   try {
@@ -137,8 +137,8 @@ export async function verifyBallot(evidence, report = () => {}) {
   }
 }
 
-/** @param {SaleEvent} event */
-const winesOf = (event) => event.items ?? [event];
+/** @param {Sale} sale */
+const winesOf = (sale) => sale.items ?? [sale];
 
 /**
  * Checks all receipts, and returns the claims of those that are of a lot.
@@ -155,15 +155,15 @@ async function readReceipts(evidence) {
  * @param {Evidence} evidence
  * @param {string} receipt
  */
-async function readReceipt({ event, seen, keys }, receipt) {
+async function readReceipt({ sale, seen, keys }, receipt) {
   const claims = await signedClaims(receipt, keys);
   demand(claims, "NOT_SIGNED", "none of the keys has signed the receipt");
-  demand(claims.pool === event.id, "OTHER_EVENT", "the receipt is of another event");
+  demand(claims.pool === sale.id, "OTHER_SALE", "the receipt is of another sale");
   if (claims.listHash) {
     demand(claims.listHash === seen.listHash, "LIST_CHANGED", "the shop has signed another list");
   } else {
-    const hasSameTime = Date.parse(claims.drawAt) === Date.parse(event.ballot.drawAt);
-    const hasSameSecret = claims.lotteryHash === event.lotteryHash;
+    const hasSameTime = Date.parse(claims.drawAt) === Date.parse(sale.ballot.drawAt);
+    const hasSameSecret = claims.lotteryHash === sale.lotteryHash;
     demand(hasSameSecret, "OTHER_LOTTERY", "the receipt names another secret");
     demand(hasSameTime, "OTHER_TERMS", "the receipt has another time than the draw's time");
   }
@@ -205,8 +205,8 @@ async function readList(evidence, advance) {
   );
   const hasEachPersonOnce = lots.every((it, index) => it.person > (lots[index - 1]?.person ?? ""));
   demand(hasEachPersonOnce, "LIST_CHANGED", "the list is not sorted, or has a person twice");
-  checkTermsOfDraw(terms, evidence.event);
-  checkTermsOfSale(terms, lots, evidence.event);
+  checkTermsOfDraw(terms, evidence.sale);
+  checkTermsOfSale(terms, lots, evidence.sale);
   return { lots, terms };
 }
 
@@ -215,18 +215,18 @@ async function readList(evidence, advance) {
  * @param {string} term
  */
 const demandTerm = (holds, term) =>
-  demand(holds, "OTHER_TERMS", `the list has other terms than the event: ${term}`);
+  demand(holds, "OTHER_TERMS", `the list has other terms than the sale: ${term}`);
 
 /**
  * @param {ListEnd} terms
- * @param {Evidence["event"]} event
+ * @param {Evidence["sale"]} sale
  */
-function checkTermsOfDraw({ items, lotteryHash, winsMax, beacon }, event) {
-  const { ballot } = event;
+function checkTermsOfDraw({ items, lotteryHash, winsMax, beacon }, sale) {
+  const { ballot } = sale;
   const idsOf = (/** @type {{ productId: string }[]} */ all) =>
     all.map((it) => it.productId).join();
-  demand(lotteryHash === event.lotteryHash, "OTHER_LOTTERY", "the list names another secret");
-  demandTerm(idsOf(items) === idsOf(winesOf(event)), "items");
+  demand(lotteryHash === sale.lotteryHash, "OTHER_LOTTERY", "the list names another secret");
+  demandTerm(idsOf(items) === idsOf(winesOf(sale)), "items");
   demandTerm(winsMax === ballot.winsMax, "winsMax");
   demandTerm(beacon?.chainHash === ballot.beacon?.chainHash, "chainHash");
   demandTerm(beacon?.round === ballot.beacon?.round, "round");
@@ -240,33 +240,33 @@ function checkTermsOfDraw({ items, lotteryHash, winsMax, beacon }, event) {
 }
 
 /**
- * The event may differ from the list only in the entrants' favour. Its quantities are not compared,
+ * The sale may differ from the list only in the entrants' favour. Its quantities are not compared,
  * because the outcomes account for each unit.
  * @param {ListEnd} terms
  * @param {Lot[]} lots
- * @param {Evidence["event"]} event
+ * @param {Evidence["sale"]} sale
  */
-function checkTermsOfSale(terms, lots, event) {
+function checkTermsOfSale(terms, lots, sale) {
   const { items, minimumBottles, paymentSeconds, waysToPay, drawAt, endsAt } = terms;
   for (const [item, { price, perCustomer }] of items.entries()) {
-    const shown = winesOf(event)[item];
+    const shown = winesOf(sale)[item];
     demandTerm(price === undefined || price === shown?.price, "price");
     demandTerm(perCustomer === shown?.perCustomer, "perCustomer");
     const isWithin = lots.every((it) => (it.units[item] ?? 0) <= perCustomer);
     demand(isWithin, "OTHER_TERMS", "a lot asks for more than the limit for each customer");
   }
-  demandTerm(minimumBottles === (event.minimumBottles ?? 0), "minimumBottles");
-  demandTerm(paymentSeconds <= secondsOf(event.paymentWindow ?? ""), "paymentSeconds");
-  const open = event.waysToPay
+  demandTerm(minimumBottles === (sale.minimumBottles ?? 0), "minimumBottles");
+  demandTerm(paymentSeconds <= secondsOf(sale.paymentWindow ?? ""), "paymentSeconds");
+  const open = sale.waysToPay
     ?.filter((it) => it.groupIds.length === 0)
     .map((it) => String(it.way));
   demandTerm(
     waysToPay.every((it) => open?.includes(it)),
     "waysToPay",
   );
-  demandTerm(Date.parse(drawAt) === Date.parse(event.ballot.drawAt), "drawAt");
+  demandTerm(Date.parse(drawAt) === Date.parse(sale.ballot.drawAt), "drawAt");
   // The outcomes show whether a ballot that was closed early has left a lot waiting.
-  demandTerm(event.status === "CLOSED" || Date.parse(endsAt) <= Date.parse(event.endsAt), "endsAt");
+  demandTerm(sale.status === "CLOSED" || Date.parse(endsAt) <= Date.parse(sale.endsAt), "endsAt");
 }
 
 /** @param {string} duration as in `PT1H30M` */
@@ -284,7 +284,7 @@ function secondsOf(duration) {
  * @param {(lines: number) => void} [advance]
  */
 async function readWhole(evidence, file, counted, fault, advance) {
-  const { id } = evidence.event;
+  const { id } = evidence.sale;
   const start = await evidence.sha256(id);
   const { rows, hash } = await readChained(evidence, file, start, counted, fault, advance);
   const end = rows.pop();
@@ -386,13 +386,13 @@ async function checkResult(evidence, result, lots, terms, advance) {
  * @param {Evidence} evidence
  * @param {{ listHash: string, lotterySecret: string, beacon?: Signed }} end of the result
  */
-async function seedOf({ event, seen, sha256 }, { listHash, lotterySecret, beacon }) {
+async function seedOf({ sale, seen, sha256 }, { listHash, lotterySecret, beacon }) {
   demand(listHash === seen.listHash, "LIST_CHANGED", "the result belongs to another list");
-  const isAnnounced = (await sha256(lotterySecret)) === event.lotteryHash;
+  const isAnnounced = (await sha256(lotterySecret)) === sale.lotteryHash;
   demand(isAnnounced, "OTHER_LOTTERY", "the secret is not the announced one");
-  if (!event.ballot.beacon) return `${lotterySecret}:`;
+  if (!sale.ballot.beacon) return `${lotterySecret}:`;
   demand(beacon, "OTHER_BEACON", "the result has no round of the beacon");
-  const isValid = await isRound(beacon, pinned(event.ballot.beacon));
+  const isValid = await isRound(beacon, pinned(sale.ballot.beacon));
   demand(isValid, "OTHER_BEACON", "the signature of the beacon's round is not valid");
   return `${lotterySecret}:${beacon.randomness}`;
 }

@@ -47,7 +47,7 @@ export type Verdict =
       because:
         | "LOG_CHANGED"
         | "NOT_SIGNED"
-        | "OTHER_EVENT"
+        | "OTHER_SALE"
         | "NOT_IN_LOG"
         | "LOT_MISSING"
         | "LOT_GIVEN_UP"
@@ -62,8 +62,8 @@ const unitsOf = ({ units, items }: Units) => items ?? [units];
 const hasSameUnits = (one: Units, other: Units) => unitsOf(one).join() === unitsOf(other).join();
 
 /** Whether each line has the hash of the line before it, and none is missing. */
-async function isWhole(lines: string[], event: string, count: "admitted" | "lots") {
-  let previous = await sha256(event);
+async function isWhole(lines: string[], sale: string, count: "admitted" | "lots") {
+  let previous = await sha256(sale);
   for (const line of lines) {
     if ((JSON.parse(line) as Admission | End).previous !== previous) return false;
     previous = await sha256(line);
@@ -149,10 +149,10 @@ async function verifyLot(
     : { isRight: true, lot, rank, of: draw.length };
 }
 
-/** Checks the receipt of an admission or of a lot against the published logs of a sale event.
- * @param announced the hash of the lottery's secret that the event has shown */
+/** Checks the receipt of an admission or of a lot against the published logs of a sale.
+ * @param announced the hash of the lottery's secret that the sale has shown */
 export async function verifyPlace(
-  event: string,
+  sale: string,
   receipt: string,
   log: string,
   keys: JsonWebKey[],
@@ -161,12 +161,12 @@ export async function verifyPlace(
 ): Promise<Verdict> {
   const claims: Claims | undefined = await signedClaims(receipt, keys);
   if (!claims) return { isRight: false, because: "NOT_SIGNED" };
-  if (claims.pool !== event) return { isRight: false, because: "OTHER_EVENT" };
+  if (claims.pool !== sale) return { isRight: false, because: "OTHER_SALE" };
 
   const lines = log.trimEnd().split("\n");
   const admissions = lines.slice(0, -1).map((line) => JSON.parse(line) as Admission);
   const { lotteryHash, lotterySecret } = JSON.parse(lines.at(-1)!) as End;
-  if (!(await isWhole(lines, event, "admitted")) || !(await isInOrder(admissions, lotterySecret))) {
+  if (!(await isWhole(lines, sale, "admitted")) || !(await isInOrder(admissions, lotterySecret))) {
     return { isRight: false, because: "LOG_CHANGED" };
   }
   const revealed = await sha256(lotterySecret);
@@ -176,7 +176,7 @@ export async function verifyPlace(
   if (claims.drawAt) return verifyLot(claims, await loadLots(), admissions, lotterySecret);
   const place = admissions.findIndex(({ number }) => number === claims.number);
   const mine = admissions[place];
-  const person = await sha256(`${event}:${claims.sub}`);
+  const person = await sha256(`${sale}:${claims.sub}`);
   const compared = ["units", "arrivedAt", "admittedAt"] as const;
   if (
     !mine ||

@@ -1,4 +1,4 @@
-import type { SaleEvent, Wine } from "../../common/api";
+import type { Sale, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { deadlineText, type Deadline } from "../../common/nextDeadline";
 import { Label } from "../../common/pictures";
@@ -7,39 +7,39 @@ import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
 import { messages } from "../../messages";
 
-type Sale = { event: SaleEvent; deadline: Deadline };
+type SaleDeadline = { sale: Sale; deadline: Deadline };
 
 /**
  * Lists the sales for which the banner has no room, each with its next deadline.
  *
  * @param wines those that the page has already loaded
  */
-export const FurtherSales = ({ sales, wines }: { sales: Sale[]; wines: Wine[] }) => (
+export const FurtherSales = ({ sales, wines }: { sales: SaleDeadline[]; wines: Wine[] }) => (
   <ul class="further-sales" aria-label={messages.layout.releases}>
-    {sales.map((sale) => (
+    {sales.map((it) => (
       <FurtherSale
-        key={sale.event.id}
-        {...sale}
-        listed={wines.find(({ id }) => id === sale.event.productId)}
+        key={it.sale.id}
+        {...it}
+        listed={wines.find(({ id }) => id === it.sale.productId)}
       />
     ))}
   </ul>
 );
 
-function FurtherSale({ event, deadline, listed }: Sale & { listed: Wine | undefined }) {
+function FurtherSale({ sale, deadline, listed }: SaleDeadline & { listed: Wine | undefined }) {
   const loaded = useLoaded(
-    listed ? undefined : apiPath("/api/products/{id}", { id: event.productId }),
+    listed ? undefined : apiPath("/api/products/{id}", { id: sale.productId }),
   );
   const wine = listed ?? loaded.data;
   return (
     <li>
       {wine ? <Label of={wine} /> : <span class="label-to-come" />}
       <div>
-        <a class="name" href={`/events/${event.id}`}>
-          {wine && !hasWineList(event) ? titleOf(wine) : event.name}
+        <a class="name" href={`/sales/${sale.id}`}>
+          {wine && !hasWineList(sale) ? titleOf(wine) : sale.name}
         </a>
         <p class="soft">
-          {event.status === "SOLD_OUT" && `${messages.shelf.soldOut} · `}
+          {sale.status === "SOLD_OUT" && `${messages.shelf.soldOut} · `}
           {deadlineText(deadline)}
         </p>
       </div>

@@ -45,13 +45,13 @@ export function ShelfPage() {
     apiPath("/api/products", { ...searchOf(query), ...entered(query, ["page"]) }),
     everyHalfMinute,
   );
-  const events = useLoaded(CURRENT_SALES, everyHalfMinute);
-  const releases = events.data?.content ?? [];
-  const sales = byDeadline(releases.filter(hasChances), openingOf);
-  const first = sales.find(
-    ({ event, deadline }) => event.status !== "SOLD_OUT" && deadline.of !== "draw",
-  )?.event;
-  const further = isSearching ? [] : sales.filter(({ event }) => event !== first);
+  const sales = useLoaded(CURRENT_SALES, everyHalfMinute);
+  const releases = sales.data?.content ?? [];
+  const deadlines = byDeadline(releases.filter(hasChances), openingOf);
+  const first = deadlines.find(
+    ({ sale, deadline }) => sale.status !== "SOLD_OUT" && deadline.of !== "draw",
+  )?.sale;
+  const further = isSearching ? [] : deadlines.filter(({ sale }) => sale !== first);
   const listed = wines.data?.content.find(({ id }) => id === first?.productId);
   const released = useLoaded(
     first && wines.data && !listed
@@ -65,7 +65,7 @@ export function ShelfPage() {
   // them.
   useEffect(() => void setTimeout(time, 0, now()), []);
   if (!wines.data) return <Unloaded loaded={wines} />;
-  if (!events.data) return <Unloaded loaded={events} />;
+  if (!sales.data) return <Unloaded loaded={sales} />;
 
   const { content, page, match = "EXACT" } = wines.data;
   const next = !isSearching && first;
@@ -87,7 +87,7 @@ export function ShelfPage() {
     <Page title={text.title}>
       {hasCards && typeof later === "object" && <later.OpenAllocations {...allocations} />}
       {!isSearching && <Welcome />}
-      {next && <ReleaseBanner RemindMe={RemindMe} event={next} wine={wineOfNext} />}
+      {next && <ReleaseBanner RemindMe={RemindMe} sale={next} wine={wineOfNext} />}
       {further.length > 0 && <FurtherSales sales={further} wines={content} />}
       <section class="stack wide" aria-labelledby="wines">
         <Filters>

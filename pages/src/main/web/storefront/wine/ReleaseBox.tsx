@@ -1,13 +1,13 @@
 import { messages } from "../../messages";
 import { ballotTexts, offerTexts, releaseTexts } from "../../messages/later";
-import type { SaleEvent, Wine } from "../../common/api";
+import type { Sale, Wine } from "../../common/api";
 import { dayAndTime, longDay, money, time } from "../../common/format";
 import { isDrawn } from "../../common/lottery";
 import { PerLitre } from "../../common/Price";
 import { itemsOf } from "../../common/sales";
 
 /** Leads from a wine to its release, which has a price and a waitlist of its own. */
-export const ReleaseBox = ({ release, wine }: { release: SaleEvent; wine: Wine }) => (
+export const ReleaseBox = ({ release, wine }: { release: Sale; wine: Wine }) => (
   <div class="buy-box stack">
     <p>
       {release.ballot
@@ -35,7 +35,7 @@ export const ReleaseBox = ({ release, wine }: { release: SaleEvent; wine: Wine }
     <div class="row">
       <a
         class={wine.available > 0 ? "button" : "button primary large"}
-        href={`/events/${release.id}`}
+        href={`/sales/${release.id}`}
       >
         {messages.release.go}
       </a>

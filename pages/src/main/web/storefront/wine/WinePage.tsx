@@ -28,15 +28,15 @@ const isAwaited = ({ data, problem, isAway }: Loaded<unknown>) => !data && !prob
 export function WinePage({ id }: { id: string }) {
   const loaded = useLoaded(apiPath("/api/products/{id}", { id }), everyTenSeconds);
   const wine = loaded.data;
-  const events = useLoaded(CURRENT_SALES, everyHalfMinute);
+  const sales = useLoaded(CURRENT_SALES, everyHalfMinute);
   const allocations = useLoaded(isLoggedIn() ? "/api/allocations/me" : undefined);
-  const { release, share } = wine ? salesOf(wine, events.data?.content, allocations.data) : {};
-  const isSoldOut = wine?.available === 0 && wine.forSale && !release && !isAwaited(events);
+  const { release, share } = wine ? salesOf(wine, sales.data?.content, allocations.data) : {};
+  const isSoldOut = wine?.available === 0 && wine.forSale && !release && !isAwaited(sales);
   const later = useLaterPages(!!(share || release || isSoldOut));
   if (!wine) return <Unloaded loaded={loaded} />;
   // The page waits until the wine's sales have loaded, because it would otherwise show the wine as
   // sold out.
-  if (wine.available === 0 && isAwaited(events)) return <Unloaded loaded={events} />;
+  if (wine.available === 0 && isAwaited(sales)) return <Unloaded loaded={sales} />;
   if (wine.available === 0 && isLoggedIn() && isAwaited(allocations))
     return <Unloaded loaded={allocations} />;
   // The choices for a wine without stock would push its facts down if they arrived later.

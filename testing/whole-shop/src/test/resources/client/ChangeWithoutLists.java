@@ -7,13 +7,13 @@ import org.openapitools.client.ApiClient;
 import org.openapitools.client.ApiException;
 import org.openapitools.client.api.CancellationApi;
 import org.openapitools.client.api.EntryApi;
-import org.openapitools.client.api.EventApi;
+import org.openapitools.client.api.SaleApi;
 import org.openapitools.client.api.ProductApi;
 import org.openapitools.client.api.RefundApi;
 import org.openapitools.client.model.Cancellation;
-import org.openapitools.client.model.EventChange;
+import org.openapitools.client.model.SalePatch;
 import org.openapitools.client.model.NewEntry;
-import org.openapitools.client.model.NewEvent;
+import org.openapitools.client.model.NewSale;
 import org.openapitools.client.model.NewProduct;
 import org.openapitools.client.model.NewRefund;
 import org.openapitools.client.model.OfferedWay;
@@ -34,7 +34,7 @@ class ChangeWithoutLists {
 
         var wine = changeWine(new ProductApi(admin));
         refundAndCancel(admin, UUID.fromString(arguments[3]));
-        planAndEnter(new EventApi(admin), new EntryApi(customer), wine);
+        planAndEnter(new SaleApi(admin), new EntryApi(customer), wine);
     }
 
     private static ApiClient client(String shop, String token) {
@@ -89,31 +89,31 @@ class ChangeWithoutLists {
         System.out.println("cancelled: " + cancelled.getReason());
     }
 
-    private static void planAndEnter(EventApi events, EntryApi entries, UUID wine)
+    private static void planAndEnter(SaleApi sales, EntryApi entries, UUID wine)
             throws ApiException {
         var start = OffsetDateTime.now().plusHours(1).truncatedTo(ChronoUnit.SECONDS);
         var release =
-                new NewEvent()
+                new NewSale()
                         .name("Planned")
                         .productId(wine)
                         .quantity(3)
                         .startsAt(start)
                         .endsAt(start.plusHours(1));
-        var plain = events.eventCreate(release, null);
+        var plain = sales.saleCreate(release, null);
         System.out.println("planned: " + plain.getQuantity());
 
         release.addTiersItem(new Tier().grade(Tier.GradeEnum.VIP).opensAt(start))
                 .addTiersItem(new Tier().opensAt(start.plusMinutes(10)))
                 .addWaysToPayItem(new WayForm().way(WayForm.WayEnum.PROVIDER));
-        var tiered = events.eventCreate(release, null).getId();
-        var renamed = events.eventChange(tiered, new EventChange().name("Renamed"), null);
+        var tiered = sales.saleCreate(release, null).getId();
+        var renamed = sales.saleChange(tiered, new SalePatch().name("Renamed"), null);
         System.out.printf(
                 "renamed: %s, %d tiers, %s%n",
                 renamed.getName(),
                 renamed.getTiers().size(),
                 renamed.getWaysToPay().stream().map(OfferedWay::getWay).toList());
 
-        events.eventOpen(plain.getId());
+        sales.saleOpen(plain.getId());
         var entry = entries.entryEnter(plain.getId(), null, null, new NewEntry().quantity(1));
         System.out.println("entered: " + entry.getOutcome());
     }

@@ -45,8 +45,8 @@ class EntriesIT {
 
     private final int port;
     private final MeterRegistry meters;
-    private final String event = UUID.randomUUID().toString();
-    private final String path = "/api/events/" + event + "/entries";
+    private final String sale = UUID.randomUUID().toString();
+    private final String path = "/api/sales/" + sale + "/entries";
     private final String token = Tokens.of(Client.newCustomer());
     private final List<JsonNode> batches = new CopyOnWriteArrayList<>();
 
@@ -77,7 +77,7 @@ class EntriesIT {
         assertThat(response.header("Content-Type")).isEqualTo("application/json");
         assertThat(response.body()).isEqualTo("{\"number\":1}");
         var entry = batches.getFirst().get(0);
-        assertThat(entry.path("poolId").asString()).isEqualTo(event);
+        assertThat(entry.path("poolId").asString()).isEqualTo(sale);
         assertThat(entry.path("token").asString()).isEqualTo(token);
         assertThat(entry.path("body").binaryValue()).asString().isEqualTo("{\"quantity\": 2}");
         assertThat(entry.path("key").asString()).isEqualTo("k-1");
@@ -399,7 +399,7 @@ class EntriesIT {
         var slow = Sinks.<Object>one();
         reply(_ -> slow.asMono());
         reply(FakeBackends.COUPONS, "/batches/claims", _ -> Mono.just(ADMITTED));
-        var claims = "/api/coupon-campaigns/" + event + "/claims";
+        var claims = "/api/coupon-campaigns/" + sale + "/claims";
         try (var page = OpenPage.ofMember(port, token)) {
             page.say(Map.of("type", "enter", "id", 1, "path", path));
             page.say(Map.of("type", "enter", "id", 2, "path", claims));

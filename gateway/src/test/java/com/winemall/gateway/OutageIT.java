@@ -108,7 +108,7 @@ class OutageIT {
         assertThat(status("/api/orders/1")).isEqualTo(200);
         assertThat(status("/api/orders/1/payment-sessions")).isEqualTo(200);
         assertThat(status("/api/payments/notifications")).isEqualTo(200);
-        assertThat(status("/api/events/1")).isEqualTo(200);
+        assertThat(status("/api/sales/1")).isEqualTo(200);
         await().atMost(Duration.ofSeconds(10)).until(() -> status("/api/orders/1/payment") == 200);
     }
 
@@ -134,7 +134,7 @@ class OutageIT {
                         () ->
                                 Client.of(port)
                                         .getAsCustomer(
-                                                "/api/events/1/lots", FakeService.DELAY, "600"));
+                                                "/api/sales/1/lots", FakeService.DELAY, "600"));
 
         assertThat(list.status()).isEqualTo(200);
     }

@@ -43,7 +43,7 @@ class OverloadIT {
     void while_entries_wait_watchers_are_shed_first() {
         letWait(100);
 
-        var poll = Client.of(port).getAsCustomer("/api/events/1", POLL);
+        var poll = Client.of(port).getAsCustomer("/api/sales/1", POLL);
 
         assertThat(poll.code()).isEqualTo("SERVICE_UNAVAILABLE");
         assertThat(poll.header("Retry-After")).isEqualTo("2");
@@ -105,7 +105,7 @@ class OverloadIT {
 
     @Test
     void pushes_wait_until_the_entries_are_answered() {
-        var release = "/api/events/" + UUID.randomUUID();
+        var release = "/api/sales/" + UUID.randomUUID();
         try (var page = OpenPage.ofVisitor(port, "/api/live")) {
             letWait(100);
             page.watching(release);

@@ -122,7 +122,7 @@ class SharesIT {
     @Test
     void the_body_of_an_entry_is_taken_from_the_quota() throws IOException {
         send(
-                "POST /api/events/" + UUID.randomUUID() + "/entries",
+                "POST /api/sales/" + UUID.randomUUID() + "/entries",
                 "Content-Type: application/json",
                 "Content-Length: 14",
                 "Authorization: Bearer " + Tokens.of(Client.newCustomer()));

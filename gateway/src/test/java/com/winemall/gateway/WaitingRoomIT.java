@@ -95,7 +95,7 @@ class WaitingRoomIT {
     })
     void the_page_says_when_its_release_is_sold_out(
             String status, boolean hasWaitlist, String expected) {
-        var page = "/events/" + UUID.randomUUID();
+        var page = "/sales/" + UUID.randomUUID();
         FakeBackends.ORDERS.script(
                 "/api" + page,
                 _ -> Mono.just(Map.of("status", status, "waitingLine", hasWaitlist)));

@@ -45,7 +45,7 @@ class WebSocketIT {
     private final Lifecycle connections;
     private final String customer = Client.newCustomer();
     private final String token = Tokens.of(customer);
-    private final String release = "/api/events/" + UUID.randomUUID();
+    private final String release = "/api/sales/" + UUID.randomUUID();
     private final List<OpenPage> pages = new ArrayList<>();
 
     WebSocketIT(
@@ -310,7 +310,7 @@ class WebSocketIT {
                 release, _ -> Mono.just(Map.of("state", state.incrementAndGet())));
         // Only the page that stops gets these frames, because they would overrun a reader on a busy
         // machine, too.
-        var large = "/api/events/" + UUID.randomUUID();
+        var large = "/api/sales/" + UUID.randomUUID();
         FakeBackends.ORDERS.script(
                 large,
                 _ -> Mono.just(Map.of("padding", UUID.randomUUID() + "x".repeat(4_000_000))));

@@ -17,7 +17,7 @@ public interface NotificationProblem {
     Problem TOO_MANY_SUBSCRIPTIONS =
             new Problem("TOO_MANY_SUBSCRIPTIONS", 409, "Too many restock notices");
 
-    Problem EVENT_NOT_FOUND = new Problem("EVENT_NOT_FOUND", 404, "There is no such release");
+    Problem SALE_NOT_FOUND = new Problem("SALE_NOT_FOUND", 404, "There is no such release");
 
     Problem RELEASE_NOT_PLANNED =
             new Problem("RELEASE_NOT_PLANNED", 409, "The release has opened or is over");

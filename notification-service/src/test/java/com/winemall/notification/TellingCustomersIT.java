@@ -190,11 +190,11 @@ class TellingCustomersIT {
         assertThat(List.of(cancelled, lostAnOrder))
                 .allSatisfy(it -> assertThat(kindsTo(it)).isEmpty());
         assertThat(mail(both, 1).text())
-                .contains("you asked us to remind you", "₩70,000", "/events/" + release);
+                .contains("you asked us to remind you", "₩70,000", "/sales/" + release);
         assertThat(mail(subscribed, 1).text()).contains("Unsubscribe from emails about this wine");
         assertThat(
                         call(GET, "/api/release-reminders", TestTokens.customer(asked), null, 200)
-                                .findValuesAsString("eventId"))
+                                .findValuesAsString("saleId"))
                 .containsExactly(release.toString());
     }
 
@@ -577,7 +577,7 @@ class TellingCustomersIT {
     }
 
     private String reminder() {
-        return "/api/events/" + release + "/reminder";
+        return "/api/sales/" + release + "/reminder";
     }
 
     private void askForReminder(CustomerId customer) {
@@ -602,7 +602,7 @@ class TellingCustomersIT {
     private String draftJson() {
         return """
         {"subject":{"en":"[광고] The 2019"},"message":{"en":"Sixty bottles."},
-         "eventId":"%s","groupId":"%s"}
+         "saleId":"%s","groupId":"%s"}
         """
                 .formatted(release, group);
     }

@@ -14,7 +14,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 class AccessIT {
 
     private static final String ID = UUID.randomUUID().toString();
-    private static final String ENTRY = "/api/events/" + ID + "/entries";
+    private static final String ENTRY = "/api/sales/" + ID + "/entries";
 
     private final int port;
 
@@ -28,9 +28,9 @@ class AccessIT {
         "/api/orders/{id}/shipment, SUPPORT, false",
         "/api/orders/{id}/delivery, CELLAR,  true",
         "/api/orders/{id}/delivery, SUPPORT, false",
-        "/api/events,               CELLAR,  false",
-        "/api/events,               SUPPORT, false",
-        "/api/events/{id}/open,     SUPPORT, false"
+        "/api/sales,               CELLAR,  false",
+        "/api/sales,               SUPPORT, false",
+        "/api/sales/{id}/open,     SUPPORT, false"
     })
     void staff_have_the_calls_of_their_role(String path, String role, boolean isAllowed) {
         var answer = Client.staff(port, role).post(path.replace("{id}", ID), "{}");
@@ -39,12 +39,12 @@ class AccessIT {
     }
 
     @Test
-    void an_address_has_to_be_confirmed_for_an_event_and_for_a_place_in_the_queue() {
+    void an_address_has_to_be_confirmed_for_a_sale_and_for_a_place_in_the_queue() {
         var unconfirmed = Client.newPerson(port, TestTokens::unconfirmed);
         var confirmed = Client.customer(port);
 
         unconfirmed.post(ENTRY, "{}").assertProblem(403, "EMAIL_NOT_CONFIRMED");
-        confirmed.post(ENTRY, "{}").assertProblem(404, "EVENT_NOT_FOUND");
+        confirmed.post(ENTRY, "{}").assertProblem(404, "SALE_NOT_FOUND");
         unconfirmed.post("/api/orders", order("RESERVE")).assertProblem(403, "EMAIL_NOT_CONFIRMED");
         confirmed.post("/api/orders", order("RESERVE")).expect(202);
         unconfirmed.post("/api/orders", order("CANCEL")).expect(202);

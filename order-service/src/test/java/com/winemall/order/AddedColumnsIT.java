@@ -43,19 +43,19 @@ class AddedColumnsIT {
                                 WINE,
                                 TestClock.now().plusSeconds(300),
                                 TestClock.now().plusSeconds(600));
-        var event = admin.post("/api/events", plan).expect(201).text("id");
+        var sale = admin.post("/api/sales", plan).expect(201).text("id");
 
-        AddedColumns.assertHarmless(database, () -> orderAndCancel(event));
+        AddedColumns.assertHarmless(database, () -> orderAndCancel(sale));
     }
 
-    private void orderAndCancel(String event) {
+    private void orderAndCancel(String sale) {
         var order = customer.order(WINE, 1).expect(202).orderId();
         outcomes.handle(List.of(Shop.completed(order, 0, 0, WINDOW)));
         customer.pay(order, "tok_declined").expect(402);
         customer.post(order, "cancellation", "{}").expect(202);
         customer.get("/api/orders?size=1").expect(200);
-        customer.get("/api/events").expect(200);
-        customer.get("/api/events/" + event).expect(200);
+        customer.get("/api/sales").expect(200);
+        customer.get("/api/sales/" + sale).expect(200);
         assertThat(customer.get(order).expect(200).text("status")).isEqualTo("CANCELLED");
     }
 }

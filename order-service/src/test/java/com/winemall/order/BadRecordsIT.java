@@ -48,14 +48,14 @@ class BadRecordsIT {
     void an_invalid_record_becomes_a_dead_letter_and_the_next_one_is_handled(
             @Autowired ShortenedTimeouts timeouts) {
         timeouts.shorten();
-        var event = new SaleId(anEvent());
+        var sale = new SaleId(aSale());
 
         records.assertDeadLettersOnEveryTopic(
                 Map.of(
                         Topics.ORDER_OUTCOMES.name(),
                         completed(anOrder()),
                         Topics.ORDER_REPLIES.name(),
-                        new AllotmentReturned(new CommandId(event + "/return"), event, 1),
+                        new AllotmentReturned(new CommandId(sale + "/return"), sale, 1),
                         Topics.USER_EVENTS.name(),
                         new CustomerLeft(new CustomerId(UUID.randomUUID()), 2, TestClock.now()),
                         Topics.PRODUCT_EVENTS.name(),
@@ -100,14 +100,14 @@ class BadRecordsIT {
     }
 
     /// Its units are needed tomorrow.
-    private UUID anEvent() {
+    private UUID aSale() {
         var tomorrow = TestClock.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS);
         var plan =
                 """
                 {"name":"Tomorrow's","productId":"%s","quantity":1,"startsAt":"%s","endsAt":"%s"}
                 """
                         .formatted(UUID.randomUUID(), tomorrow, tomorrow.plusSeconds(60));
-        return UUID.fromString(admin.post("/api/events", plan).expect(201).text("id"));
+        return UUID.fromString(admin.post("/api/sales", plan).expect(201).text("id"));
     }
 
     private static OrderCompleted completed(OrderId order) {

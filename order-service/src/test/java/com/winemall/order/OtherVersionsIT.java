@@ -89,7 +89,7 @@ class OtherVersionsIT {
                 .update();
     }
 
-    private void plan(String reply, UUID event) {
+    private void plan(String reply, UUID sale) {
         jdbc.sql(
                         """
                         insert into sale (
@@ -100,7 +100,7 @@ class OtherVersionsIT {
                             :now + interval '1 hour', :now + interval '2 hours', 'SCHEDULED', 0, :now, :now + interval '1 hour')
 
                         """)
-                .param("id", event)
+                .param("id", sale)
                 .param("now", utc(TestClock.now()))
                 .update();
     }

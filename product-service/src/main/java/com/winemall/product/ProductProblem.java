@@ -11,7 +11,7 @@ public interface ProductProblem {
 
     Problem PRODUCT_ORDERED =
             new Problem("PRODUCT_ORDERED", 409, "Customers have ordered the product");
-    Problem PRODUCT_IN_EVENT = new Problem("PRODUCT_IN_EVENT", 409, "A sale event has the product");
+    Problem PRODUCT_IN_SALE = new Problem("PRODUCT_IN_SALE", 409, "A sale has the product");
     Problem PRODUCT_OFFERED_OR_ORDERED =
             new Problem(
                     "PRODUCT_OFFERED_OR_ORDERED",
@@ -22,11 +22,11 @@ public interface ProductProblem {
                     "PRODUCT_AT_FACTORY",
                     409,
                     "The supplier was asked for the product, or has delivered it");
-    Problem EVENT_NOT_PLANNED =
+    Problem SALE_NOT_PLANNED =
             new Problem(
-                    "EVENT_NOT_PLANNED",
+                    "SALE_NOT_PLANNED",
                     409,
-                    "No such sale event is planned or open for this wine");
+                    "No such sale is planned or open for this wine");
     Problem TOO_MANY_PHOTOS = new Problem("TOO_MANY_PHOTOS", 409, "The wine has too many photos");
     Problem IMPORT_RUNNING = new Problem("IMPORT_RUNNING", 409, "Another wine import is running");
     Problem PRICE_CHANGE_NOT_FOUND =

@@ -94,19 +94,19 @@ class AddedColumnsIT {
     }
 
     private void allotAndReturn(ProductId wine) {
-        var event = new SaleId(UUID.randomUUID());
+        var sale = new SaleId(UUID.randomUUID());
 
         assertThat(
                         reply(
                                 new AllotStock(
-                                        new CommandId(event + "/allot"),
-                                        event,
+                                        new CommandId(sale + "/allot"),
+                                        sale,
                                         wine,
                                         1,
                                         null,
                                         null)))
                 .isInstanceOf(StockAllotted.class);
-        assertThat(reply(new ReturnAllotment(new CommandId(event + "/return"), event, null, null)))
+        assertThat(reply(new ReturnAllotment(new CommandId(sale + "/return"), sale, null, null)))
                 .isInstanceOf(AllotmentReturned.class);
     }
 

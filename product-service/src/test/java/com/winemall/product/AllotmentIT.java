@@ -56,7 +56,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-/// Allotments of sale events, over Kafka and PostgreSQL.
+/// Allotments of sales, over Kafka and PostgreSQL.
 @ProductServiceTest
 class AllotmentIT {
 
@@ -71,7 +71,7 @@ class AllotmentIT {
     private final TestTopic<OrderReply> answers = TestTopic.open(Topics.ORDER_REPLIES);
     private final TestTopic<ProductEvent> news = TestTopic.open(Topics.PRODUCT_EVENTS);
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
-    private final SaleId event = new SaleId(UUID.randomUUID());
+    private final SaleId sale = new SaleId(UUID.randomUUID());
 
     AllotmentIT(JdbcClient jdbc, StockCommandHandler handler, @LocalServerPort int port) {
         this.jdbc = jdbc;
@@ -90,14 +90,14 @@ class AllotmentIT {
     }
 
     @Test
-    void an_event_sells_its_units_and_returns_the_rest() {
+    void a_sale_sells_its_units_and_returns_the_rest() {
         var wine = wines.add(10);
-        commands.send(allot(event, wine, 8, PRICE, 1));
+        commands.send(allot(sale, wine, 8, PRICE, 1));
         assertThat(answers.await(StockAllotted.class::isInstance))
                 .isEqualTo(
                         new StockAllotted(
-                                allot(event, wine, 8, PRICE, 1).commandId(),
-                                event,
+                                allot(sale, wine, 8, PRICE, 1).commandId(),
+                                sale,
                                 8,
                                 PRICE,
                                 wines.title(wine),
@@ -105,7 +105,7 @@ class AllotmentIT {
         assertThat(stock(wine)).isEqualTo(new Stock(10, 8, 8, 2));
 
         var order = anOrder();
-        commands.send(reserve(order, event, units(wine, 3)));
+        commands.send(reserve(order, sale, units(wine, 3)));
         assertThat(replies.await(reply -> reply.orderId().equals(order)))
                 .isInstanceOfSatisfying(
                         StockReserved.class,
@@ -116,9 +116,9 @@ class AllotmentIT {
         assertThat(stock(wine)).isEqualTo(new Stock(7, 5, 5, 2));
         assertThat(fact()).isEqualTo(new Fact(true, 8, 5, 0, 3, 0));
 
-        commands.send(returnAllotment(event));
+        commands.send(returnAllotment(sale));
         assertThat(answers.await(AllotmentReturned.class::isInstance))
-                .isEqualTo(new AllotmentReturned(returnAllotment(event).commandId(), event, 5));
+                .isEqualTo(new AllotmentReturned(returnAllotment(sale).commandId(), sale, 5));
         assertThat(stock(wine)).isEqualTo(new Stock(7, 0, 0, 7));
         assertThat(fact()).isEqualTo(new Fact(false, 8, 0, 0, 3, 5));
 
@@ -129,59 +129,59 @@ class AllotmentIT {
     }
 
     @Test
-    void a_planned_event_gets_what_is_received_for_it_ahead_of_the_backorders() {
+    void a_planned_sale_gets_what_is_received_for_it_ahead_of_the_backorders() {
         var wine = wines.add(3);
         commands.send(
                 reserveOrBackorder(
                         anOrder(), null, TestClock.now().plusSeconds(600), units(wine, 4)));
         replies.await(reply -> reply instanceof StockAwaited it && it.productId().equals(wine));
-        var planned = earmark(event, wine, 8, 1);
+        var planned = earmark(sale, wine, 8, 1);
 
         commands.send(planned);
-        answers.await(new StockEarmarked(planned.commandId(), event, 3)::equals);
+        answers.await(new StockEarmarked(planned.commandId(), sale, 3)::equals);
         assertThat(available(wine)).isZero();
-        wines.receiveFor(event, wine, 7, "pallet").expectStatus().isOk();
-        wines.receiveFor(event, wine, 7, "pallet").expectStatus().isOk();
-        answers.await(new StockEarmarked(planned.commandId(), event, 10)::equals);
+        wines.receiveFor(sale, wine, 7, "pallet").expectStatus().isOk();
+        wines.receiveFor(sale, wine, 7, "pallet").expectStatus().isOk();
+        answers.await(new StockEarmarked(planned.commandId(), sale, 10)::equals);
         assertThat(stock(wine)).isEqualTo(new Stock(10, 10, 10, 0));
         http.get()
                 .uri("/audit/sale-units?limit=1000")
                 .header("Authorization", "Bearer " + admin)
                 .exchange()
                 .expectBody()
-                .jsonPath("$[?(@.saleId == '%s')].earmarked".formatted(event))
+                .jsonPath("$[?(@.saleId == '%s')].earmarked".formatted(sale))
                 .isEqualTo(10);
 
-        handler.handle(List.of(allot(event, wine, 8, PRICE, 2)));
-        handler.handle(List.of(allot(event, wine, 9, PRICE, 3)));
+        handler.handle(List.of(allot(sale, wine, 8, PRICE, 2)));
+        handler.handle(List.of(allot(sale, wine, 9, PRICE, 3)));
         assertThat(fact()).isEqualTo(new Fact(true, 9, 9, 0, 0, 0));
-        handler.handle(List.of(returnAllotment(event), planned));
+        handler.handle(List.of(returnAllotment(sale), planned));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 4, 0, 6));
     }
 
     @Test
-    void a_receipt_for_an_event_that_does_not_sell_the_wine_counts_nothing() {
+    void a_receipt_for_a_sale_that_does_not_sell_the_wine_counts_nothing() {
         var wine = wines.add(3);
-        handler.handle(List.of(earmark(event, wines.add(1), 1, 1)));
+        handler.handle(List.of(earmark(sale, wines.add(1), 1, 1)));
 
-        for (var other : List.of(event, new SaleId(UUID.randomUUID()))) {
+        for (var other : List.of(sale, new SaleId(UUID.randomUUID()))) {
             wines.receiveFor(other, wine, 7, "pallet")
                     .expectStatus()
                     .isEqualTo(409)
                     .expectBody()
                     .jsonPath("$.code")
-                    .isEqualTo("EVENT_NOT_PLANNED");
+                    .isEqualTo("SALE_NOT_PLANNED");
         }
 
         assertThat(stock(wine)).isEqualTo(new Stock(3, 0, 0, 3));
     }
 
     @Test
-    void the_rest_of_an_event_goes_to_the_other_sale_once_and_not_to_backorders() {
+    void the_rest_of_a_sale_goes_to_the_other_sale_once_and_not_to_backorders() {
         var wine = wines.add(10);
         var targetRelease = new SaleId(UUID.randomUUID());
         handler.handle(
-                List.of(allot(event, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
+                List.of(allot(sale, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
         handler.handle(
                 List.of(
                         reserveOrBackorder(
@@ -190,13 +190,13 @@ class AllotmentIT {
                                 TestClock.now().plusSeconds(600),
                                 units(wine, 1))));
         var command =
-                new ReturnAllotment(returnAllotment(event).commandId(), event, targetRelease, null);
+                new ReturnAllotment(returnAllotment(sale).commandId(), sale, targetRelease, null);
 
         var first = handler.handle(List.of(command)).getFirst().message();
         var repeated = handler.handle(List.of(command)).getFirst().message();
 
         assertThat(first)
-                .isEqualTo(new AllotmentReturned(command.commandId(), event, 6, 10))
+                .isEqualTo(new AllotmentReturned(command.commandId(), sale, 6, 10))
                 .isEqualTo(repeated);
         assertThat(stock(wine)).isEqualTo(new Stock(10, 10, 10, 0));
     }
@@ -206,13 +206,13 @@ class AllotmentIT {
         var wine = wines.add(10);
         var targetRelease = new SaleId(UUID.randomUUID());
         handler.handle(
-                List.of(allot(event, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
+                List.of(allot(sale, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
 
         handler.handle(
                 List.of(
                         returnAllotment(targetRelease),
                         new ReturnAllotment(
-                                returnAllotment(event).commandId(), event, targetRelease, null)));
+                                returnAllotment(sale).commandId(), sale, targetRelease, null)));
 
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
     }
@@ -221,7 +221,7 @@ class AllotmentIT {
     void an_allotment_uses_the_current_list_price() {
         var wine = wines.add(10);
 
-        commands.send(allot(event, wine, 8, null, 1));
+        commands.send(allot(sale, wine, 8, null, 1));
 
         assertThat(answers.await(StockAllotted.class::isInstance))
                 .isInstanceOfSatisfying(
@@ -229,30 +229,30 @@ class AllotmentIT {
     }
 
     @Test
-    void repeated_commands_of_events_have_one_effect_and_the_same_answer() {
+    void repeated_commands_of_sales_have_one_effect_and_the_same_answer() {
         var wine = wines.add(10);
-        var tooMany = allot(event, wine, 11, PRICE, 1);
-        var allot = allot(event, wine, 8, PRICE, 2);
+        var tooMany = allot(sale, wine, 11, PRICE, 1);
+        var allot = allot(sale, wine, 8, PRICE, 2);
 
         for (int i = 0; i < 3; i++) {
             commands.send(tooMany);
             commands.send(allot);
         }
-        answers.await(6, it -> it.key().equals(event.toString()));
+        answers.await(6, it -> it.key().equals(sale.toString()));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 8, 8, 2));
         for (int i = 0; i < 3; i++) {
-            commands.send(returnAllotment(event));
+            commands.send(returnAllotment(sale));
             commands.send(allot);
         }
 
-        answers.await(12, it -> it.key().equals(event.toString()));
+        answers.await(12, it -> it.key().equals(sale.toString()));
         assertThat(answers.messages())
-                .filteredOn(it -> it.key().equals(event.toString()))
+                .filteredOn(it -> it.key().equals(sale.toString()))
                 .containsOnly(
-                        new AllotmentRejected(tooMany.commandId(), event, 11, 10),
+                        new AllotmentRejected(tooMany.commandId(), sale, 11, 10),
                         new StockAllotted(
-                                allot.commandId(), event, 8, PRICE, wines.title(wine), 750),
-                        new AllotmentReturned(returnAllotment(event).commandId(), event, 8));
+                                allot.commandId(), sale, 8, PRICE, wines.title(wine), 750),
+                        new AllotmentReturned(returnAllotment(sale).commandId(), sale, 8));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
     }
 
@@ -260,25 +260,25 @@ class AllotmentIT {
     void a_return_before_its_allotment_wins() {
         var wine = wines.add(10);
 
-        commands.send(returnAllotment(event));
+        commands.send(returnAllotment(sale));
         answers.await(AllotmentReturned.class::isInstance);
-        commands.send(allot(event, wine, 8, PRICE, 1));
+        commands.send(allot(sale, wine, 8, PRICE, 1));
 
         assertThat(answers.await(AllotmentRejected.class::isInstance))
                 .isEqualTo(
                         new AllotmentRejected(
-                                allot(event, wine, 8, PRICE, 1).commandId(), event, 8, 0));
+                                allot(sale, wine, 8, PRICE, 1).commandId(), sale, 8, 0));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
     }
 
     @Test
-    void a_crowd_gets_the_events_units_once_and_repeats_get_the_same_answers() {
+    void a_crowd_gets_the_sales_units_once_and_repeats_get_the_same_answers() {
         var wine = wines.add(150);
-        commands.send(allot(event, wine, 100, PRICE, 1));
+        commands.send(allot(sale, wine, 100, PRICE, 1));
         answers.await(StockAllotted.class::isInstance);
         var orders = IntStream.range(0, 1_000).mapToObj(_ -> anOrder()).collect(toSet());
         List<ReserveStock> crowd =
-                orders.stream().map(order -> reserve(order, event, units(wine, 1))).toList();
+                orders.stream().map(order -> reserve(order, sale, units(wine, 1))).toList();
 
         commands.sendAll(crowd);
         var first = replies.await(1_000, reply -> orders.contains(reply.orderId()));
@@ -293,12 +293,12 @@ class AllotmentIT {
     }
 
     @Test
-    void units_of_expired_holds_return_to_their_event() {
+    void units_of_expired_holds_return_to_their_sale() {
         var wine = wines.add(5);
-        commands.send(allot(event, wine, 5, PRICE, 1));
+        commands.send(allot(sale, wine, 5, PRICE, 1));
         answers.await(StockAllotted.class::isInstance);
         var first = anOrder();
-        commands.send(reserve(first, event, units(wine, 5)));
+        commands.send(reserve(first, sale, units(wine, 5)));
         replies.await(reply -> reply.orderId().equals(first));
 
         TestClock.RUNNING.advance(HOLD);
@@ -311,15 +311,15 @@ class AllotmentIT {
         assertThat(stock(wine)).isEqualTo(new Stock(5, 5, 5, 0));
 
         var second = anOrder();
-        commands.send(reserve(second, event, units(wine, 5)));
+        commands.send(reserve(second, sale, units(wine, 5)));
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(second));
         assertThat(news.messages()).noneMatch(it -> isBack(it, wine));
     }
 
     @Test
-    void an_event_that_ends_during_a_rush_sells_or_returns_each_unit_once() {
+    void a_sale_that_ends_during_a_rush_sells_or_returns_each_unit_once() {
         var wine = wines.add(60);
-        commands.send(allot(event, wine, 60, PRICE, 1));
+        commands.send(allot(sale, wine, 60, PRICE, 1));
         answers.await(StockAllotted.class::isInstance);
         var orders = IntStream.range(0, 100).mapToObj(_ -> anOrder()).toList();
 
@@ -327,9 +327,9 @@ class AllotmentIT {
                 .parallel()
                 .forEach(i -> {
                     if (i == 30) {
-                        commands.send(returnAllotment(event));
+                        commands.send(returnAllotment(sale));
                     }
-                    commands.send(reserve(orders.get(i), event, units(wine, 1)));
+                    commands.send(reserve(orders.get(i), sale, units(wine, 1)));
                 });
 
         var returned = answers.await(AllotmentReturned.class::isInstance);
@@ -348,9 +348,9 @@ class AllotmentIT {
     }
 
     @Test
-    void the_rest_of_an_event_goes_to_the_backorders_and_then_on_sale() {
+    void the_rest_of_a_sale_goes_to_the_backorders_and_then_on_sale() {
         var wine = wines.add(5);
-        commands.send(allot(event, wine, 5, PRICE, 1));
+        commands.send(allot(sale, wine, 5, PRICE, 1));
         answers.await(StockAllotted.class::isInstance);
         var waiting = anOrder();
         commands.send(
@@ -358,7 +358,7 @@ class AllotmentIT {
                         waiting, null, TestClock.now().plus(Duration.ofDays(1)), units(wine, 2)));
         replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(waiting));
 
-        commands.send(returnAllotment(event));
+        commands.send(returnAllotment(sale));
 
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(waiting));
         assertThat(news.await(it -> isBack(it, wine)))
@@ -375,7 +375,7 @@ class AllotmentIT {
         var wine = wines.add(40);
         var otherWine = wines.add(40);
         handler.handle(
-                List.of(allot(event, wine, 30, PRICE, 1), allot(other, otherWine, 20, PRICE, 1)));
+                List.of(allot(sale, wine, 30, PRICE, 1), allot(other, otherWine, 20, PRICE, 1)));
         var start = new CountDownLatch(1);
 
         List<Future<List<Outgoing>>> polls = new ArrayList<>();
@@ -386,7 +386,7 @@ class AllotmentIT {
                         IntStream.range(0, 20)
                                 .mapToObj(i ->
                                         (i % 2 == 0) == reversed
-                                                ? reserve(anOrder(), event, units(wine, 1))
+                                                ? reserve(anOrder(), sale, units(wine, 1))
                                                 : reserve(anOrder(), other, units(otherWine, 1)))
                                 .toList();
                 polls.add(
@@ -433,9 +433,9 @@ class AllotmentIT {
                 .single();
     }
 
-    /// The facts about the event for the shop's audit.
+    /// The facts about the sale for the shop's audit.
     private Fact fact() {
-        var id = event.value();
+        var id = sale.value();
         var before = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits() - 1);
         return http.get()
                 .uri("/audit/allotments?after={before}&limit=1", before)

@@ -96,18 +96,18 @@ class DeletionIT {
     }
 
     @Test
-    void a_wine_stays_until_its_event_has_returned_the_units() {
+    void a_wine_stays_until_its_sale_has_returned_the_units() {
         var wine = wines.add(10);
-        var event = new SaleId(UUID.randomUUID());
+        var sale = new SaleId(UUID.randomUUID());
 
-        answerTo(earmark(event, wine, 4, 1));
-        assertRefused(wine, 409, "PRODUCT_IN_EVENT");
-        answerTo(allot(event, wine, 4, null, 2));
-        assertRefused(wine, 409, "PRODUCT_IN_EVENT");
-        var returned = answerTo(returnAllotment(event));
+        answerTo(earmark(sale, wine, 4, 1));
+        assertRefused(wine, 409, "PRODUCT_IN_SALE");
+        answerTo(allot(sale, wine, 4, null, 2));
+        assertRefused(wine, 409, "PRODUCT_IN_SALE");
+        var returned = answerTo(returnAllotment(sale));
         delete(wine).expectStatus().isNoContent();
 
-        assertThat(answerTo(returnAllotment(event))).isEqualTo(returned);
+        assertThat(answerTo(returnAllotment(sale))).isEqualTo(returned);
     }
 
     @Test

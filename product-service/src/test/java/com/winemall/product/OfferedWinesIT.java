@@ -57,15 +57,15 @@ class OfferedWinesIT {
     @Test
     void vintage_and_size_can_be_corrected_unless_the_wine_is_offered_or_ordered() {
         var wine = wines.add(Map.of("vintage", 2016));
-        var event = new SaleId(UUID.randomUUID());
+        var sale = new SaleId(UUID.randomUUID());
         var order = new OrderId(UUID.randomUUID());
         var bottle = new OrderLine(wine, 1);
 
-        answerTo(earmark(event, wine, 6, 1));
+        answerTo(earmark(sale, wine, 6, 1));
         assertBottlingStays(wine);
-        answerTo(allot(event, wine, 6, null, 2));
+        answerTo(allot(sale, wine, 6, null, 2));
         assertBottlingStays(wine);
-        answerTo(returnAllotment(event));
+        answerTo(returnAllotment(sale));
         wines.change(wine, Map.of("vintage", 2015)).expectStatus().isOk();
         answerTo(reserve(order, null, bottle));
         assertBottlingStays(wine);
@@ -96,15 +96,15 @@ class OfferedWinesIT {
     @Test
     void bottles_that_a_sale_has_written_off_are_stored_and_stay_gone() {
         var wine = wines.add(6);
-        var event = new SaleId(UUID.randomUUID());
-        var first = allot(event, wine, 6, null, 1);
+        var sale = new SaleId(UUID.randomUUID());
+        var first = allot(sale, wine, 6, null, 1);
         answerTo(first);
 
         List.of(
-                        Asked.reduce(event, 1, 2),
+                        Asked.reduce(sale, 1, 2),
                         first,
-                        Asked.reduce(event, 1, 5),
-                        Asked.reduce(event, 1, 2))
+                        Asked.reduce(sale, 1, 5),
+                        Asked.reduce(sale, 1, 2))
                 .forEach(this::answerTo);
 
         assertThat(wines.stock(wine)).isEqualTo(new Wines.Stock(wine, 1, 0, 0, 1, 0, 1, 0));

@@ -99,10 +99,10 @@ final class Wines {
     }
 
     RestTestClient.ResponseSpec receiveFor(
-            SaleId event, ProductId wine, int quantity, String reference) {
+            SaleId sale, ProductId wine, int quantity, String reference) {
         return receive(
                 wine,
-                Map.of("quantity", quantity, "reference", reference, "eventId", event.toString()));
+                Map.of("quantity", quantity, "reference", reference, "saleId", sale.toString()));
     }
 
     private RestTestClient.ResponseSpec receive(ProductId wine, Map<String, Object> receipt) {

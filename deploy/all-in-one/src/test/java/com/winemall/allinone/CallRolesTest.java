@@ -68,7 +68,7 @@ class CallRolesTest {
                     "GET /api/stores",
                     "GET /api/users/{id}");
 
-    /// The declared roles of calls such as `GET /api/events/{id}` and `GET /api/orders?scope=all`.
+    /// The declared roles of calls such as `GET /api/sales/{id}` and `GET /api/orders?scope=all`.
     private static final Map<String, Set<String>> DECLARED = new TreeMap<>();
 
     private static AuthorizationManager<HttpServletRequest> access;

@@ -173,7 +173,7 @@ class OpenApiTest {
                         "ProductChange.grapes",
                         "NewRefund.lines",
                         "Cancellation.lines",
-                        "NewEvent.items",
+                        "NewSale.items",
                         "WayForm.groupIds")
                 .doesNotContain("NewOrder.lines", "NewRefund.amount", "OrderView.bought");
     }

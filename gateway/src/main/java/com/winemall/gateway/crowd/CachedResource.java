@@ -10,11 +10,11 @@ enum CachedResource {
     RELEASES(
             UpstreamService.ORDER_SERVICE,
             Audience.CATALOGUE,
-            "/api/events(\\?(current=true&)?size=100)?"),
+            "/api/sales(\\?(current=true&)?size=100)?"),
     RELEASE(
             UpstreamService.ORDER_SERVICE,
             Audience.CATALOGUE,
-            "/api/events/[\\w-]{1,36}(/statistics|/story)?"),
+            "/api/sales/[\\w-]{1,36}(/statistics|/story)?"),
     WINE(UpstreamService.PRODUCT_SERVICE, Audience.CATALOGUE, "/api/products/[\\w-]{1,36}"),
     CAMPAIGNS(
             UpstreamService.COUPON_SERVICE, Audience.CATALOGUE, "/api/coupon-campaigns\\?size=100"),

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// The kinds of pool that customers can enter. Each has its own queue (a bulkhead), so a slow
 /// service does not delay the other's entries.
 enum PoolKind {
-    SALE_EVENT(UpstreamService.ORDER_SERVICE, "events", "entries"),
+    SALE(UpstreamService.ORDER_SERVICE, "sales", "entries"),
     COUPON_CAMPAIGN(UpstreamService.COUPON_SERVICE, "coupon-campaigns", "claims");
 
     private static final Pattern SEGMENT = Pattern.compile("[\\w-]{1,36}");

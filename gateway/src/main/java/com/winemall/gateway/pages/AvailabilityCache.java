@@ -37,14 +37,14 @@ class AvailabilityCache {
     }
 
     Availability of(PageAddress address) {
-        return address.page().equals("/events/{id}")
+        return address.page().equals("/sales/{id}")
                 ? known.get(address.id(), this::read)
                 : Availability.OPEN;
     }
 
     private Availability read(String releaseId) {
         return responses
-                .peek("/api/events/" + releaseId)
+                .peek("/api/sales/" + releaseId)
                 .map(it -> JsonMapper.shared().readTree(it.body()))
                 .filter(it ->
                         it.path("status").asString("").equals("SOLD_OUT")

@@ -45,13 +45,13 @@ class CatalogueClient {
 
     /// Like [#wine].
     Mono<JsonNode> release(String id) {
-        return one("/api/events/", id);
+        return one("/api/sales/", id);
     }
 
     /// Returns the story of a release. A page can do without one, so an allocation and a failure
     /// both give a story without fields.
     Mono<JsonNode> story(String releaseId) {
-        return parsed(cache.getRecent("/api/events/" + releaseId + "/story", null))
+        return parsed(cache.getRecent("/api/sales/" + releaseId + "/story", null))
                 .onErrorComplete()
                 .defaultIfEmpty(MissingNode.getInstance());
     }
@@ -59,7 +59,7 @@ class CatalogueClient {
     /// Returns a planned or open release of this wine. Completes empty if there is none, and fails
     /// without a usable response.
     Mono<JsonNode> releaseOf(String wineId) {
-        return parsed(cache.getRecent("/api/events?current=true&size=" + PAGE_SIZE, null))
+        return parsed(cache.getRecent("/api/sales?current=true&size=" + PAGE_SIZE, null))
                 .flatMapIterable(page -> page.path("content").values())
                 .flatMapIterable(CatalogueClient::itemsOf)
                 .filter(release ->
@@ -89,7 +89,7 @@ class CatalogueClient {
     }
 
     Flux<JsonNode> releases() {
-        return all(UpstreamService.ORDER_SERVICE, "/api/events?size=" + PAGE_SIZE);
+        return all(UpstreamService.ORDER_SERVICE, "/api/sales?size=" + PAGE_SIZE);
     }
 
     /// Checks the ID in the response, because paths such as `/api/products/countries` have the same

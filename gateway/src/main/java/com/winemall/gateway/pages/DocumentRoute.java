@@ -33,8 +33,8 @@ class DocumentRoute implements DirectRoute {
             Set.of(
                     "/",
                     "/products/{id}",
-                    "/events",
-                    "/events/{id}",
+                    "/sales",
+                    "/sales/{id}",
                     "/allocations",
                     "/coupons",
                     "/login",

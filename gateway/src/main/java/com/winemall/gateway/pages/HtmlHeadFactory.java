@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 class HtmlHeadFactory {
 
     static final String WINE = "/products/{id}";
-    static final String RELEASE = "/events/{id}";
+    static final String RELEASE = "/sales/{id}";
     static final String CONTENT = "/pages/{id}";
     static final String ANY_BOTTLE = "/bottles/red.png";
 
@@ -44,7 +44,7 @@ class HtmlHeadFactory {
                     Map.ofEntries(
                             Map.entry("/", "wines"),
                             Map.entry(WINE, "wine"),
-                            Map.entry("/events", "releases"),
+                            Map.entry("/sales", "releases"),
                             Map.entry(RELEASE, "release"),
                             Map.entry("/first-come", "firstCome"),
                             Map.entry(CONTENT, "content"),

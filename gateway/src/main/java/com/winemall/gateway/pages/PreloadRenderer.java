@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class PreloadRenderer {
 
-    private static final String RELEASE = "/api/events/{id}";
+    private static final String RELEASE = "/api/sales/{id}";
     private static final String STORY = RELEASE + "/story";
     private static final String CLOSURE = "/api/closure";
     private static final String STORES = "/api/stores";

@@ -116,7 +116,7 @@ class ShopController {
             summary = "Download a shop image",
             description =
                     """
-                    Returns the logo, the home page image, a notice's artwork or a sale event's
+                    Returns the logo, the home page image, a notice's artwork or a sale's
                     image. The response can be cached indefinitely. An unknown name returns 404
                     `NOT_FOUND`.
                     """)

@@ -32,7 +32,7 @@ import org.springframework.web.server.ServerWebExchange;
 @Configuration(proxyBeanMethods = false)
 class Routes {
 
-    private static final String EVENT = "/api/events/*";
+    private static final String SALE = "/api/sales/*";
 
     /// Only the routes under this path get the browser's cookies.
     private static final String SESSION = "/api/session";
@@ -81,13 +81,13 @@ class Routes {
         add(ORDER_SERVICE, OPERATIONS, "/api/shipments/imports/**");
         add(ORDER_SERVICE, EXPORT, "/api/bank-statements/**");
         add(ORDER_SERVICE, OPERATIONS, "/api/bank-transfers/**");
-        add(ORDER_SERVICE, OPERATIONS, EVENT + "/open", EVENT + "/close");
-        add(ORDER_SERVICE, OPERATIONS, EVENT + "/pause", EVENT + "/resume");
-        add(ORDER_SERVICE, OPERATIONS, EVENT + "/allocations/**", EVENT + "/related-entries");
-        add(NOTIFICATION_SERVICE, ORDINARY, EVENT + "/reminder", "/api/release-reminders");
+        add(ORDER_SERVICE, OPERATIONS, SALE + "/open", SALE + "/close");
+        add(ORDER_SERVICE, OPERATIONS, SALE + "/pause", SALE + "/resume");
+        add(ORDER_SERVICE, OPERATIONS, SALE + "/allocations/**", SALE + "/related-entries");
+        add(NOTIFICATION_SERVICE, ORDINARY, SALE + "/reminder", "/api/release-reminders");
         add(NOTIFICATION_SERVICE, OPERATIONS, "/api/announcements/**", "/api/webhooks/**");
-        add(ORDER_SERVICE, LOGS, EVENT + "/lots", EVENT + "/admissions", EVENT + "/outcomes");
-        add(ORDER_SERVICE, ORDINARY, "/api/events/**", "/api/allocations/**");
+        add(ORDER_SERVICE, LOGS, SALE + "/lots", SALE + "/admissions", SALE + "/outcomes");
+        add(ORDER_SERVICE, ORDINARY, "/api/sales/**", "/api/allocations/**");
         add(NOTIFICATION_SERVICE, ORDINARY, "/api/opening/mail");
         add(USER_SERVICE, OPERATIONS, "/api/opening/identification");
         add(ORDER_SERVICE, OPERATIONS, "/api/opening/**");

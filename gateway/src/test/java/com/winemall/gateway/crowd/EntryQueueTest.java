@@ -37,7 +37,7 @@ class EntryQueueTest {
 
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
     private final EntryQueue queue =
-            new EntryQueue(PoolKind.SALE_EVENT, new ScriptedService(), Clock.systemUTC());
+            new EntryQueue(PoolKind.SALE, new ScriptedService(), Clock.systemUTC());
 
     /// Holds the sender up, so that the test's entries gather in the queue.
     private Call first;
@@ -112,7 +112,7 @@ class EntryQueueTest {
         var waiting =
                 queue.receive(
                         new Entry(
-                                PoolKind.SALE_EVENT,
+                                PoolKind.SALE,
                                 "release",
                                 "t".repeat(550),
                                 body.getBytes(UTF_8),

@@ -119,7 +119,7 @@ final class Samples {
     static final CustomerId CUSTOMER = new CustomerId(id(2));
     static final ProductId MARGAUX = new ProductId(id(3));
     static final ProductId CHABLIS = new ProductId(id(4));
-    static final SaleId EVENT = new SaleId(id(5));
+    static final SaleId SALE = new SaleId(id(5));
     static final CampaignId CAMPAIGN = new CampaignId(id(6));
     static final ReplenishmentId REPLENISHMENT = new ReplenishmentId(id(7));
     static final CouponCode COUPON = new CouponCode("K7QW-3MXP-9TRE");
@@ -132,8 +132,8 @@ final class Samples {
     static final CommandId COMMIT_STOCK = command("commit-stock/forward");
     static final CommandId UNDO_COMMIT_STOCK = command("commit-stock/compensate");
     static final CommandId REDUCE_STOCK = command("reduce-stock/6");
-    static final CommandId ALLOTMENT = new CommandId(EVENT + "/allotment");
-    static final CommandId EARMARK = new CommandId(EVENT + "/earmark/1");
+    static final CommandId ALLOTMENT = new CommandId(SALE + "/allotment");
+    static final CommandId EARMARK = new CommandId(SALE + "/earmark/1");
     static final CommandId EXTENSION = new CommandId(ORDER + "/extension/1");
 
     private static final String MARGAUX_NAME = "샤또 마고 2015";
@@ -204,7 +204,7 @@ final class Samples {
                         LINES,
                         COUPON,
                         WhenOutOfStock.BACKORDER,
-                        EVENT,
+                        SALE,
                         Duration.ofMinutes(5),
                         Duration.ofMinutes(30),
                         LATER,
@@ -393,7 +393,7 @@ final class Samples {
                 Topics.ORDER_QUEUES,
                 "cases",
                 new AllocationOffered(
-                        EVENT,
+                        SALE,
                         CUSTOMER,
                         61,
                         "12월 배정",
@@ -406,7 +406,7 @@ final class Samples {
                 Topics.ORDER_QUEUES,
                 "cases",
                 new AllocationEnding(
-                        EVENT,
+                        SALE,
                         CUSTOMER,
                         61,
                         "12월 배정",
@@ -522,13 +522,13 @@ final class Samples {
 
         add(
                 Topics.ORDER_QUEUES,
-                new SaleCancelled(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, null));
-        add(Topics.ORDER_QUEUES, new WaitlistJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT, null));
-        add(Topics.ORDER_QUEUES, new WaitlistClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, null));
+                new SaleCancelled(SALE, CUSTOMER, 0, "12월 선착순", "Corked.", AT, null));
+        add(Topics.ORDER_QUEUES, new WaitlistJoined(SALE, CUSTOMER, 61, "12월 선착순", 9, AT, null));
+        add(Topics.ORDER_QUEUES, new WaitlistClosed(SALE, CUSTOMER, 61, "12월 선착순", AT, null));
         add(
                 Topics.ORDER_QUEUES,
                 new AllocationOffered(
-                        EVENT,
+                        SALE,
                         CUSTOMER,
                         61,
                         "12월 배정",
@@ -540,7 +540,7 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 new AllocationEnding(
-                        EVENT,
+                        SALE,
                         CUSTOMER,
                         61,
                         "12월 배정",
@@ -548,8 +548,8 @@ final class Samples {
                         null,
                         AT,
                         AT));
-        add(Topics.ORDER_QUEUES, new AllocationWithdrawn(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
-        add(Topics.ORDER_QUEUES, new AllocationRequestNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
+        add(Topics.ORDER_QUEUES, new AllocationWithdrawn(SALE, CUSTOMER, 61, "12월 배정", AT, null));
+        add(Topics.ORDER_QUEUES, new AllocationRequestNotGranted(SALE, CUSTOMER, 61, "12월 배정", AT, null));
 
         add(
                 Topics.ORDER_OUTCOMES,
@@ -628,10 +628,10 @@ final class Samples {
                         null,
                         AT));
 
-        add(Topics.ORDER_REPLIES, new StockEarmarked(EARMARK, EVENT, 120));
-        add(Topics.ORDER_REPLIES, new StockAllotted(ALLOTMENT, EVENT, 500, 390_000, null, null));
-        add(Topics.ORDER_REPLIES, new EarmarkTaken(ALLOTMENT, EVENT, 23, 23));
-        add(Topics.ORDER_REPLIES, new AllotmentTaken(ALLOTMENT, EVENT, 2));
+        add(Topics.ORDER_REPLIES, new StockEarmarked(EARMARK, SALE, 120));
+        add(Topics.ORDER_REPLIES, new StockAllotted(ALLOTMENT, SALE, 500, 390_000, null, null));
+        add(Topics.ORDER_REPLIES, new EarmarkTaken(ALLOTMENT, SALE, 23, 23));
+        add(Topics.ORDER_REPLIES, new AllotmentTaken(ALLOTMENT, SALE, 2));
         add(
                 Topics.ORDER_REPLIES,
                 new ShortageChanged(
@@ -639,7 +639,7 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 new SaleNotice.BallotEntered(
-                        EVENT,
+                        SALE,
                         CUSTOMER,
                         7,
                         "12월 배정",
@@ -652,37 +652,37 @@ final class Samples {
                         AT));
         add(
                 Topics.ORDER_QUEUES,
-                new SaleNotice.BallotEntryWithdrawn(EVENT, CUSTOMER, 8, "12월 배정", AT));
+                new SaleNotice.BallotEntryWithdrawn(SALE, CUSTOMER, 8, "12월 배정", AT));
         add(
                 Topics.ORDER_QUEUES,
                 new SaleNotice.BallotListed(
-                        EVENT, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
+                        SALE, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
         add(Topics.ORDER_REPLIES, new WinnerTold(new CommandId(ORDER + "/told"), ORDER, AT));
         add(
                 Topics.ORDER_QUEUES,
-                new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, null));
+                new BallotLost(SALE, CUSTOMER, 0, "12월 배정", LATER, false, AT, null));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new BallotLost(EVENT, CUSTOMER, 0, "12월 배정", LATER, false, AT, TITLE));
+                new BallotLost(SALE, CUSTOMER, 0, "12월 배정", LATER, false, AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
-                new BallotWinReduced(EVENT, CUSTOMER, 1, "12월 배정", false, LATER, AT, null));
+                new BallotWinReduced(SALE, CUSTOMER, 1, "12월 배정", false, LATER, AT, null));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new BallotWinReduced(EVENT, CUSTOMER, 1, "12월 배정", true, LATER, AT, TITLE));
+                new BallotWinReduced(SALE, CUSTOMER, 1, "12월 배정", true, LATER, AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
                 new BallotEntryExcluded(
-                        EVENT, CUSTOMER, 1767323045006007L, "12월 배정", "Same card", LATER, AT));
+                        SALE, CUSTOMER, 1767323045006007L, "12월 배정", "Same card", LATER, AT));
         add(
                 Topics.ORDER_QUEUES,
-                new BallotEntryReadmitted(EVENT, CUSTOMER, 1767323045006007L, "12월 배정", AT));
-        add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, EVENT, 14));
-        add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, EVENT, 500, 120));
-        add(Topics.ORDER_REPLIES, new AllotmentReturned(ALLOTMENT, EVENT, 38));
-        add(Topics.ORDER_REPLIES, "target-release", new AllotmentReturned(ALLOTMENT, EVENT, 38, 138));
+                new BallotEntryReadmitted(SALE, CUSTOMER, 1767323045006007L, "12월 배정", AT));
+        add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, SALE, 14));
+        add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, SALE, 500, 120));
+        add(Topics.ORDER_REPLIES, new AllotmentReturned(ALLOTMENT, SALE, 38));
+        add(Topics.ORDER_REPLIES, "target-release", new AllotmentReturned(ALLOTMENT, SALE, 38, 138));
         add(Topics.ORDER_REPLIES, new HoldExtended(EXTENSION, ORDER, LATER));
         add(Topics.ORDER_REPLIES, new HoldNotExtended(EXTENSION, ORDER));
     }
@@ -700,7 +700,7 @@ final class Samples {
                         CUSTOMER,
                         LINES,
                         WhenOutOfStock.BACKORDER,
-                        EVENT,
+                        SALE,
                         Duration.ofSeconds(390),
                         Duration.ofMinutes(31),
                         LATER));
@@ -729,11 +729,11 @@ final class Samples {
         add(
                 Topics.PRODUCT_COMMANDS,
                 "item",
-                new EarmarkStock(EARMARK, item, 1, MARGAUX, 500, EVENT));
+                new EarmarkStock(EARMARK, item, 1, MARGAUX, 500, SALE));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "item",
-                new AllotStock(ALLOTMENT, item, MARGAUX, 500, 390_000L, EVENT));
+                new AllotStock(ALLOTMENT, item, MARGAUX, 500, 390_000L, SALE));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "item",
@@ -741,23 +741,23 @@ final class Samples {
                         new CommandId("release"),
                         ORDER,
                         List.of(new OrderLine(MARGAUX, 2, null, item))));
-        add(Topics.PRODUCT_COMMANDS, new EarmarkStock(EARMARK, EVENT, 1, MARGAUX, 500, null));
+        add(Topics.PRODUCT_COMMANDS, new EarmarkStock(EARMARK, SALE, 1, MARGAUX, 500, null));
         add(
                 Topics.PRODUCT_COMMANDS,
-                new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, 390_000L, null));
+                new AllotStock(ALLOTMENT, SALE, MARGAUX, 500, 390_000L, null));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "bare",
-                new AllotStock(ALLOTMENT, EVENT, MARGAUX, 500, null, null));
-        add(Topics.PRODUCT_COMMANDS, new ReturnAllotment(ALLOTMENT, EVENT, null, null));
+                new AllotStock(ALLOTMENT, SALE, MARGAUX, 500, null, null));
+        add(Topics.PRODUCT_COMMANDS, new ReturnAllotment(ALLOTMENT, SALE, null, null));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "target-release",
-                new ReturnAllotment(ALLOTMENT, EVENT, new SaleId(id(15)), null));
-        add(Topics.PRODUCT_COMMANDS, "written-off", new ReturnAllotment(ALLOTMENT, EVENT, null, 2));
-        add(Topics.PRODUCT_COMMANDS, new PromiseAllotment(ALLOTMENT, EVENT, 18, AT));
-        add(Topics.PRODUCT_COMMANDS, new ReduceAllotment(ALLOTMENT, EVENT, 12, 2, "Dropped"));
-        add(Topics.PRODUCT_COMMANDS, "bare", new ReduceAllotment(ALLOTMENT, EVENT, 12, 0, null));
+                new ReturnAllotment(ALLOTMENT, SALE, new SaleId(id(15)), null));
+        add(Topics.PRODUCT_COMMANDS, "written-off", new ReturnAllotment(ALLOTMENT, SALE, null, 2));
+        add(Topics.PRODUCT_COMMANDS, new PromiseAllotment(ALLOTMENT, SALE, 18, AT));
+        add(Topics.PRODUCT_COMMANDS, new ReduceAllotment(ALLOTMENT, SALE, 12, 2, "Dropped"));
+        add(Topics.PRODUCT_COMMANDS, "bare", new ReduceAllotment(ALLOTMENT, SALE, 12, 0, null));
         add(Topics.PRODUCT_COMMANDS, new ExtendHold(EXTENSION, ORDER, LINES, LATER, false));
 
         add(
@@ -834,20 +834,20 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new SaleCancelled(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, TITLE));
+                new SaleCancelled(SALE, CUSTOMER, 0, "12월 선착순", "Corked.", AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new WaitlistJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT, TITLE));
+                new WaitlistJoined(SALE, CUSTOMER, 61, "12월 선착순", 9, AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new WaitlistClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, TITLE));
+                new WaitlistClosed(SALE, CUSTOMER, 61, "12월 선착순", AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
                 new AllocationOffered(
-                        EVENT,
+                        SALE,
                         CUSTOMER,
                         61,
                         "12월 배정",
@@ -860,7 +860,7 @@ final class Samples {
                 Topics.ORDER_QUEUES,
                 "described",
                 new AllocationOffered(
-                        EVENT,
+                        SALE,
                         CUSTOMER,
                         61,
                         "12월 배정",
@@ -873,7 +873,7 @@ final class Samples {
                 Topics.ORDER_QUEUES,
                 "titled",
                 new AllocationEnding(
-                        EVENT,
+                        SALE,
                         CUSTOMER,
                         61,
                         "12월 배정",
@@ -884,15 +884,15 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new AllocationWithdrawn(EVENT, CUSTOMER, 61, "12월 배정", AT, TITLE));
+                new AllocationWithdrawn(SALE, CUSTOMER, 61, "12월 배정", AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new AllocationRequestNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, TITLE));
+                new AllocationRequestNotGranted(SALE, CUSTOMER, 61, "12월 배정", AT, TITLE));
         add(
                 Topics.ORDER_REPLIES,
                 "titled",
-                new StockAllotted(ALLOTMENT, EVENT, 500, 390_000, TITLE, 750));
+                new StockAllotted(ALLOTMENT, SALE, 500, 390_000, TITLE, 750));
         add(
                 Topics.ORDER_OUTCOMES,
                 "titled",
@@ -984,7 +984,7 @@ final class Samples {
                         false,
                         LATER,
                         300_000L,
-                        EVENT,
+                        SALE,
                         true));
         add(
                 Topics.ORDER_EVENTS,

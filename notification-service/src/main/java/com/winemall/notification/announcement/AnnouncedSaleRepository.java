@@ -78,7 +78,7 @@ class AnnouncedSaleRepository {
                         from mail
                         where cause = any(array(
                                   select id || '/announcement' from announcement
-                                  where draft ->> 'eventId' = :id
+                                  where draft ->> 'saleId' = :id
                                   union all
                                   select :id || '/correction/' || generate_series(0, :moves)))
                           and kind = 'ANNOUNCEMENT' and status in ('SENDING', 'SENT', 'IN_DOUBT')

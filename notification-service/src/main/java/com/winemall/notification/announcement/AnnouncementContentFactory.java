@@ -29,8 +29,8 @@ class AnnouncementContentFactory {
     /// @return empty if the sale is over, sold out or deleted, or if no wine is left
     /// @throws ProblemException if a service does not answer
     Optional<NoticeMail.Announcement> of(Draft draft) {
-        if (draft.eventId() != null) {
-            return lookups.sale(new SaleId(draft.eventId()))
+        if (draft.saleId() != null) {
+            return lookups.sale(new SaleId(draft.saleId()))
                     .filter(sale -> !sale.over() && !sale.soldOut())
                     .map(sale -> content(draft, SaleContentFactory.shown(sale, lookups), sale))
                     .filter(it -> !it.wines().isEmpty());

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param subject the email subject, by language code
 /// @param message the message text, by language code
-/// @param eventId the ID of the release or allocation to announce
+/// @param saleId the ID of the release or allocation to announce
 /// @param productIds the IDs of the catalogue products to announce
 /// @param groupId the ID of the recipient customer group; absent for all customers
 @Schema(name = "AnnouncementDraft")
@@ -33,7 +33,7 @@ record Draft(
                 SortedMap<String, @Nullable String> subject,
         @NotNull @Schema(implementation = Words.class) @JsonInclude(content = NON_NULL)
                 SortedMap<String, @Nullable String> message,
-        @Nullable UUID eventId,
+        @Nullable UUID saleId,
         @Nullable @Size(max = Draft.WINES_MAX) List<@NotNull UUID> productIds,
         @Nullable UUID groupId)
         implements StrictBody {
@@ -66,9 +66,9 @@ record Draft(
     void requireComplete() {
         requireText("subject", subject, SUBJECT_MAX);
         requireText("message", message, MESSAGE_MAX);
-        if ((eventId == null) == wines().isEmpty()) {
+        if ((saleId == null) == wines().isEmpty()) {
             throw ProblemException.invalid(
-                    "eventId", "must be given if and only if there are no productIds");
+                    "saleId", "must be given if and only if there are no productIds");
         }
     }
 

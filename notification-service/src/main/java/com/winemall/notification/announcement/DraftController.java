@@ -114,7 +114,7 @@ class DraftController {
             summary = "Create an announcement",
             description =
                     """
-                    Creates a draft for either an `eventId` or up to 6 `productIds`. The subject (up
+                    Creates a draft for either an `saleId` or up to 6 `productIds`. The subject (up
                     to 100 characters) and message (up to 2,000) are required in at least one
                     language. Without `groupId`, it targets all customers. Only customers with
                     marketing consent at send time receive it.

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ReminderController {
 
-    private static final String PATH = "/api/events/{id}/reminder";
+    private static final String PATH = "/api/sales/{id}/reminder";
 
     private final ReminderRepository reminders;
     private final LookupClient lookups;
@@ -62,7 +62,7 @@ class ReminderController {
                     ended.
                     """)
     @RolesAllowed("CUSTOMER")
-    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 RELEASE_NOT_PLANNED"})
+    @ProblemCodes({"404 SALE_NOT_FOUND", "409 RELEASE_NOT_PLANNED"})
     @PutMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void request(@PathVariable UUID id, Caller caller) {
@@ -76,7 +76,7 @@ class ReminderController {
                         .filter(SaleLookup::release)
                         .orElseThrow(() ->
                                 new ProblemException(
-                                        NotificationProblem.EVENT_NOT_FOUND,
+                                        NotificationProblem.SALE_NOT_FOUND,
                                         "There is no release " + id));
         if (release.over() || !now.isBefore(release.lastOpening())) {
             throw new ProblemException(
@@ -100,6 +100,6 @@ class ReminderController {
 
     /// A release reminder.
     ///
-    /// @param eventId the release ID
-    record RemindedRelease(SaleId eventId) {}
+    /// @param saleId the release ID
+    record RemindedRelease(SaleId saleId) {}
 }

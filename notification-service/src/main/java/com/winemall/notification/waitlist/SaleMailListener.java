@@ -32,8 +32,8 @@ class SaleMailListener extends MailListener<SaleNotice> {
     }
 
     @Override
-    protected void handle(List<SaleNotice> events) {
-        mails.write(events.stream().map(this::mail).toList());
+    protected void handle(List<SaleNotice> notices) {
+        mails.write(notices.stream().map(this::mail).toList());
     }
 
     private static List<OfferMail.Share> shares(List<SaleNotice.OfferedShare> shares) {
@@ -57,44 +57,44 @@ class SaleMailListener extends MailListener<SaleNotice> {
                 .toList();
     }
 
-    private Mail mail(SaleNotice event) {
+    private Mail mail(SaleNotice notice) {
         return new Mail(
                 mails.newId(),
-                event.saleId() + "/queue/" + event.ticket(),
+                notice.saleId() + "/queue/" + notice.ticket(),
                 null,
-                new Addressee.Customer(event.customerId()),
-                switch (event) {
+                new Addressee.Customer(notice.customerId()),
+                switch (notice) {
                     case SaleNotice.SaleCancelled it ->
                             new OfferMail.SaleCancelled(
-                                    it.eventName(), it.message(), it.wine(), it.ticket() > 0);
+                                    it.saleName(), it.message(), it.wine(), it.ticket() > 0);
                     case SaleNotice.WaitlistJoined it ->
                             new OfferMail.QueueJoined(
-                                    it.eventName(),
+                                    it.saleName(),
                                     it.position(),
-                                    "/events/" + it.saleId(),
+                                    "/sales/" + it.saleId(),
                                     false,
                                     it.wine());
                     case SaleNotice.WaitlistClosed it ->
-                            new OfferMail.QueueClosed(it.eventName(), false, it.wine());
+                            new OfferMail.QueueClosed(it.saleName(), false, it.wine());
                     case SaleNotice.AllocationOffered it ->
                             new OfferMail.AllocationOffered(
-                                    it.eventName(),
+                                    it.saleName(),
                                     shares(it.shares()),
                                     it.minimumBottles(),
                                     it.until(),
                                     it.message());
                     case SaleNotice.AllocationEnding it ->
                             new OfferMail.AllocationReminder(
-                                    it.eventName(),
+                                    it.saleName(),
                                     shares(it.shares()),
                                     it.minimumBottles(),
                                     it.until());
                     case SaleNotice.AllocationWithdrawn it ->
-                            new OfferMail.AllocationWithdrawn(it.eventName(), it.wine());
+                            new OfferMail.AllocationWithdrawn(it.saleName(), it.wine());
                     case SaleNotice.BallotEntered it ->
                             new OfferMail.BallotEntered(
-                                    it.eventName(),
-                                    "/events/" + it.saleId(),
+                                    it.saleName(),
+                                    "/sales/" + it.saleId(),
                                     items(it.items()),
                                     it.at(),
                                     it.listClosesAt(),
@@ -102,49 +102,49 @@ class SaleMailListener extends MailListener<SaleNotice> {
                                     it.receipt());
                     case SaleNotice.BallotEntryWithdrawn it ->
                             new OfferMail.BallotEntryWithdrawn(
-                                    it.eventName(), "/events/" + it.saleId(), it.at());
+                                    it.saleName(), "/sales/" + it.saleId(), it.at());
                     case SaleNotice.BallotListed it ->
                             new OfferMail.BallotListed(
-                                    it.eventName(),
-                                    "/events/" + it.saleId(),
+                                    it.saleName(),
+                                    "/sales/" + it.saleId(),
                                     it.listHash(),
                                     it.drawAt(),
                                     it.receipt());
                     case SaleNotice.BallotLost it ->
                             new OfferMail.BallotLost(
-                                    it.eventName(),
-                                    "/events/" + it.saleId(),
+                                    it.saleName(),
+                                    "/sales/" + it.saleId(),
                                     it.until(),
                                     it.excluded(),
                                     it.wine());
                     case SaleNotice.BallotWinReduced it ->
                             new OfferMail.BallotWinReduced(
-                                    it.eventName(),
-                                    "/events/" + it.saleId(),
+                                    it.saleName(),
+                                    "/sales/" + it.saleId(),
                                     it.getsSome(),
                                     it.until(),
                                     it.wine());
                     case SaleNotice.BallotEntryExcluded it ->
                             new OfferMail.BallotEntryExcluded(
-                                    it.eventName(),
-                                    "/events/" + it.saleId(),
+                                    it.saleName(),
+                                    "/sales/" + it.saleId(),
                                     it.reason(),
                                     it.until());
                     case SaleNotice.BallotEntryReadmitted it ->
                             new OfferMail.BallotEntryReadmitted(
-                                    it.eventName(), "/events/" + it.saleId());
+                                    it.saleName(), "/sales/" + it.saleId());
                     case SaleNotice.AllocationRequestNotGranted it ->
-                            new OfferMail.AllocationRequestNotGranted(it.eventName(), it.wine());
+                            new OfferMail.AllocationRequestNotGranted(it.saleName(), it.wine());
                 },
-                scheduleOf(event));
+                scheduleOf(notice));
     }
 
-    private static Mail.@Nullable Schedule scheduleOf(SaleNotice event) {
-        if (event instanceof SaleNotice.WaitlistJoined it) {
+    private static Mail.@Nullable Schedule scheduleOf(SaleNotice notice) {
+        if (notice instanceof SaleNotice.WaitlistJoined it) {
             return Mail.Schedule.ofWaitlistPlace(it.at(), it.position());
         }
         // A reminder is pointless after the end.
-        return event instanceof SaleNotice.AllocationEnding it
+        return notice instanceof SaleNotice.AllocationEnding it
                 ? new Mail.Schedule(it.at(), it.until())
                 : null;
     }

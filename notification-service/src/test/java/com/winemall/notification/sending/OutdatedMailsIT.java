@@ -269,7 +269,7 @@ class OutdatedMailsIT {
     }
 
     private Mail joined(String cause, CustomerId to) {
-        return mail(cause, to, new OfferMail.QueueJoined("Noon", 5, "/events/noon", false, null));
+        return mail(cause, to, new OfferMail.QueueJoined("Noon", 5, "/sales/noon", false, null));
     }
 
     private Mail mail(String cause, CustomerId to, MailContent content) {

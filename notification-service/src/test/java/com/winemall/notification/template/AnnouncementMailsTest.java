@@ -159,7 +159,7 @@ class AnnouncementMailsTest {
 
                         This release is limited to returning customers.
 
-                        View release: %s/events/%s
+                        View release: %s/sales/%s
                         """
                                 .formatted(SHOP, SALE));
         assertThat(email.html()).contains("Only 60 &lt;bottles&gt;.");
@@ -184,7 +184,7 @@ class AnnouncementMailsTest {
                                 + CHABLIS.productId());
         assertThat(allocation.text())
                 .contains("결정 기한: 2026년", SHOP + "/allocations")
-                .doesNotContain("/products/", "/events/");
+                .doesNotContain("/products/", "/sales/");
     }
 
     @Test

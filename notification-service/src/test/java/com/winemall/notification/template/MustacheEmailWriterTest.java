@@ -360,14 +360,14 @@ class MustacheEmailWriterTest {
 
     @Test
     void customers_in_a_queue_hear_of_their_place_and_of_its_end() {
-        var wine = new OfferMail.QueueJoined("Noon <Sale>", 12, "/events/1", false, null);
+        var wine = new OfferMail.QueueJoined("Noon <Sale>", 12, "/sales/1", false, null);
         var coupon = new OfferMail.QueueJoined("Spring", 3, "/coupons", true, null);
         var closed = new OfferMail.QueueClosed("Noon", false, null);
 
         assertThat(WRITER.write(claimed(wine, JANE)).text())
                 .contains(
                         "waitlist for Noon <Sale>. You are number 12.", "we will reserve the wine")
-                .contains("https://shop.winemall.test/events/1")
+                .contains("https://shop.winemall.test/sales/1")
                 .doesNotContain("coupon");
         assertThat(WRITER.write(claimed(wine, JANE)).html()).contains("Noon &lt;Sale&gt;");
         assertThat(WRITER.write(claimed(coupon, HANEUL)).text())
@@ -424,7 +424,7 @@ class MustacheEmailWriterTest {
         var refusals =
                 List.of(
                         new OfferMail.AllocationWithdrawn("Spring", null),
-                        new OfferMail.BallotLost("Spring", "/events/1", Instant.EPOCH, false, null),
+                        new OfferMail.BallotLost("Spring", "/sales/1", Instant.EPOCH, false, null),
                         new OfferMail.AllocationRequestNotGranted("Spring", null));
 
         for (MailContent offer : offers) {
@@ -446,15 +446,15 @@ class MustacheEmailWriterTest {
         var texts =
                 Stream.<MailContent>of(
                                 new OfferMail.BallotEntryExcluded(
-                                        "Spring", "/events/1", "Same card", until),
+                                        "Spring", "/sales/1", "Same card", until),
                                 new OfferMail.BallotWinReduced(
-                                        "Spring", "/events/1", false, until, null),
+                                        "Spring", "/sales/1", false, until, null),
                                 new OfferMail.BallotWinReduced(
-                                        "Spring", "/events/1", true, until, null))
+                                        "Spring", "/sales/1", true, until, null))
                         .map(it -> WRITER.write(claimed(it, recipient(Language.ENGLISH))).text())
                         .toList();
 
-        assertThat(texts.get(0)).contains("Same card", "2099", "/events/1");
+        assertThat(texts.get(0)).contains("Same card", "2099", "/sales/1");
         assertThat(texts.get(1)).contains("was drawn", "keeps its place", "2099");
         assertThat(texts.get(2)).contains("was drawn", "still buy some").doesNotContain("2099");
     }
@@ -468,14 +468,14 @@ class MustacheEmailWriterTest {
                         LocalizedText.of("Almaviva"), new Quantity(new Units(17), null));
         var entered =
                 new OfferMail.BallotEntered(
-                        "Spring", "/events/1", List.of(item), at, at, at, "a-1.b_2.c");
-        var listed = new OfferMail.BallotListed("Spring", "/events/1", "c4c4", at, "d.e.f");
+                        "Spring", "/sales/1", List.of(item), at, at, at, "a-1.b_2.c");
+        var listed = new OfferMail.BallotListed("Spring", "/sales/1", "c4c4", at, "d.e.f");
 
         assertThat(WRITER.write(claimed(entered, recipient(language))).text())
                 .containsPattern("Almaviva.*17")
-                .contains("/events/1#receipt=a-1.b_2.c\n", "\na-1.b_2.c\n");
+                .contains("/sales/1#receipt=a-1.b_2.c\n", "\na-1.b_2.c\n");
         assertThat(WRITER.write(claimed(listed, recipient(language))).text())
-                .contains("/events/1#receipt=d.e.f\n", "\nc4c4\n", "\nd.e.f\n");
+                .contains("/sales/1#receipt=d.e.f\n", "\nc4c4\n", "\nd.e.f\n");
     }
 
     @ParameterizedTest

@@ -159,8 +159,8 @@ final class FakeServices implements AutoCloseable {
         return pathOf(list.service()) + "/audit/" + list.name();
     }
 
-    void knows(SaleAudit.Sale event) {
-        lists.get("/orders/audit/sales").put(event.saleId().toString(), event);
+    void knows(SaleAudit.Sale sale) {
+        lists.get("/orders/audit/sales").put(sale.saleId().toString(), sale);
     }
 
     void knows(SaleAudit.Units units) {

@@ -130,7 +130,7 @@ class ShopAuditIT {
     }
 
     @Test
-    void sale_events_and_their_units_that_disagree() {
+    void sales_and_their_units_that_disagree() {
         var right =
                 List.of(
                         event("SCHEDULED", 4, 0, 6),

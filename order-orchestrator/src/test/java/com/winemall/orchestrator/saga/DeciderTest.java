@@ -9,7 +9,7 @@ import static com.winemall.orchestrator.saga.SagaFixtures.PAYMENT_WINDOW;
 import static com.winemall.orchestrator.saga.SagaFixtures.TIMES;
 import static com.winemall.orchestrator.saga.SagaFixtures.WINE;
 import static com.winemall.orchestrator.saga.SagaFixtures.anOrder;
-import static com.winemall.orchestrator.saga.SagaFixtures.anOrderFromTheLineOfAnEvent;
+import static com.winemall.orchestrator.saga.SagaFixtures.anOrderFromTheLineOfASale;
 import static com.winemall.orchestrator.saga.SagaFixtures.anOrderOf;
 import static com.winemall.orchestrator.saga.SagaFixtures.anOrderThatWaits;
 import static com.winemall.orchestrator.saga.SagaFixtures.anOrderThatWaitsWithCoupon;
@@ -109,7 +109,7 @@ class DeciderTest {
     }
 
     @Test
-    void an_order_of_a_sale_event_reserves_units_of_the_event() {
+    void an_order_of_a_sale_reserves_units_of_the_sale() {
         var event = new SaleId(new UUID(0, 4));
 
         var decision = decider.start(anOrderOf(event), NOON);
@@ -306,8 +306,8 @@ class DeciderTest {
     }
 
     @Test
-    void an_order_from_the_waitlist_of_a_sale_event_gets_the_reservation_window() {
-        var order = anOrderFromTheLineOfAnEvent();
+    void an_order_from_the_waitlist_of_a_sale_gets_the_reservation_window() {
+        var order = anOrderFromTheLineOfASale();
 
         var decision =
                 reply(

@@ -56,7 +56,7 @@ public final class SagaFixtures {
         return order(null, WhenOutOfStock.CANCEL, event);
     }
 
-    static OrderPlaced anOrderFromTheLineOfAnEvent() {
+    static OrderPlaced anOrderFromTheLineOfASale() {
         var order = anOrderThatWaits();
         return new OrderPlaced(
                 order.orderId(),

@@ -212,7 +212,7 @@ class BankTransferController {
             case CONFLICT_OF_INTEREST ->
                     throw new ProblemException(
                             OrderProblem.CONFLICT_OF_INTEREST,
-                            "The transfer is matched to an order of an event that you have entered; ask another member of staff to decide");
+                            "The transfer is matched to an order of a sale that you have entered; ask another member of staff to decide");
         };
     }
 

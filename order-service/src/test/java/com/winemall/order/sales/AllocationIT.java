@@ -151,18 +151,18 @@ class AllocationIT {
         assertThat(own(kim).path("orders").findValuesAsString("paid"))
                 .containsExactly("true", "false");
         assertThat(as(park).get("/api/allocations/me").body()).isEmpty();
-        assertThat(as(kim).get(event("/entries/me")).text("orderId"))
+        assertThat(as(kim).get(sale("/entries/me")).text("orderId"))
                 .isEqualTo(rest.text("orderId"));
         assertThat(merchant.view(id).number("remaining")).isEqualTo(2);
-        assertThat(admin.get("/api/events?size=100").values("id")).doesNotContain(id.toString());
+        assertThat(admin.get("/api/sales?size=100").values("id")).doesNotContain(id.toString());
     }
 
     @Test
     void two_wines_have_one_list_one_mail_and_one_order() {
         var white = planTwoWines();
         var row = "[{\"email\":\"%s\",\"quantities\":%s}]";
-        var tooMany = admin.put(event("/allocations"), row.formatted(lee.email(), "[1,5]"));
-        admin.put(event("/allocations"), row.formatted(lee.email(), "[1]")).expect(400);
+        var tooMany = admin.put(sale("/allocations"), row.formatted(lee.email(), "[1,5]"));
+        admin.put(sale("/allocations"), row.formatted(lee.email(), "[1]")).expect(400);
         list(lee, 1).expect(400);
         assertThat(shares("quantity")).isEmpty();
         csv("PUT", "", kim.email() + "\t2\t3\n" + lee.email() + "\t\t1").expect(200);
@@ -170,7 +170,7 @@ class AllocationIT {
 
         var entry =
                 "{\"items\":[{\"productId\":\"%s\",\"quantity\":%d},{\"productId\":\"%s\",\"quantity\":%d}]}";
-        var tooFew = as(kim).post(event("/entries"), entry.formatted(merchant.wine, 0, white, 2));
+        var tooFew = as(kim).post(sale("/entries"), entry.formatted(merchant.wine, 0, white, 2));
         for (var invalid :
                 List.of(
                         entry.formatted(white, 1, white, 2),
@@ -179,17 +179,17 @@ class AllocationIT {
                         entry.formatted(merchant.wine, 0, white, 0),
                         "{\"items\":[{}]}",
                         "{\"items\":[null]}")) {
-            as(kim).post(event("/entries"), invalid).expect(400);
+            as(kim).post(sale("/entries"), invalid).expect(400);
         }
-        var taken = as(kim).post(event("/entries"), entry.formatted(merchant.wine, 1, white, 2));
-        as(kim).put(event("/allocation-requests/me?productId=" + white), "{\"quantity\":2}").expect(200);
-        var file = admin.with("Accept", "text/csv").get(event("/allocations")).content();
+        var taken = as(kim).post(sale("/entries"), entry.formatted(merchant.wine, 1, white, 2));
+        as(kim).put(sale("/allocation-requests/me?productId=" + white), "{\"quantity\":2}").expect(200);
+        var file = admin.with("Accept", "text/csv").get(sale("/allocations")).content();
 
         assertThat(tooMany.expect(409).text("productId")).isEqualTo(white.toString());
         assertThat(offer.shares()).map(it -> it.quantity()).containsExactly(2, 3);
         assertThat(tuple(tooFew.code(), tooFew.text("minimumBottles")))
                 .isEqualTo(tuple("BELOW_MINIMUM", "3"));
-        assertThat(taken.expect(201).body()).isEqualTo(as(kim).get(event("/entries/me")).body());
+        assertThat(taken.expect(201).body()).isEqualTo(as(kim).get(sale("/entries/me")).body());
         assertThat(placed(kim).lines())
                 .map(it -> it.productId())
                 .containsExactly(merchant.wine, white);
@@ -247,7 +247,7 @@ class AllocationIT {
                                 TestClock.now().plus(Duration.ofDays(7)),
                                 merchant.wine,
                                 white);
-        id = new SaleId(UUID.fromString(admin.post("/api/events", body).expect(201).text("id")));
+        id = new SaleId(UUID.fromString(admin.post("/api/sales", body).expect(201).text("id")));
         awaitStatus("OPEN");
         return white;
     }
@@ -374,7 +374,7 @@ class AllocationIT {
                 clients.stream()
                         .gather(
                                 Gatherers.mapConcurrent(
-                                        200, it -> it.post(event("/entries"), "{}").status()))
+                                        200, it -> it.post(sale("/entries"), "{}").status()))
                         .toList();
 
         System.out.printf(
@@ -393,13 +393,13 @@ class AllocationIT {
         pay(paid, kim, 2);
         request(lee, 2).expect(200);
 
-        admin.post(event("/cancellation"), "{\"message\":\"Corked.\"}").expect(200);
+        admin.post(sale("/cancellation"), "{\"message\":\"Corked.\"}").expect(200);
 
         as(kim).awaitStatus(paid, "CANCELLED");
         var done =
                 awaitAsTimePasses()
                         .until(
-                                () -> admin.get(event("/cancellation")),
+                                () -> admin.get(sale("/cancellation")),
                                 it -> it.at("/finished").asBoolean());
         assertThat(done.number("cancelled")).isEqualTo(1);
         assertThat(
@@ -410,7 +410,7 @@ class AllocationIT {
                                                 && it.saleId().equals(id)))
                 .extracting(SaleNotice::customerId)
                 .containsExactlyInAnyOrder(kim.id(), lee.id());
-        assertThat(take(lee, 2, "late").code()).isEqualTo("EVENT_CLOSED");
+        assertThat(take(lee, 2, "late").code()).isEqualTo("SALE_CLOSED");
         assertThat(give(park, 1).code()).isEqualTo("WRONG_STATUS");
         assertThat(merchant.view(id).text("cancellationMessage")).isEqualTo("Corked.");
         assertThat(own(lee).path("cancellationMessage").asString()).isEqualTo("Corked.");
@@ -426,7 +426,7 @@ class AllocationIT {
         list(kim, 3);
         var client = as(kim);
 
-        var answers = atOnce(20, _ -> client.post(event("/entries"), "{\"quantity\":3}").status());
+        var answers = atOnce(20, _ -> client.post(sale("/entries"), "{\"quantity\":3}").status());
 
         assertThat(answers).containsOnly(201, 409).containsOnlyOnce(201);
     }
@@ -480,8 +480,8 @@ class AllocationIT {
                 .containsExactly("NO_MEMBER", "NOT_CONFIRMED", "REPEATED", "NO_QUANTITY");
         assertThat(tooMany.code()).isEqualTo("OVER_ALLOCATED");
         assertThat(lessThanTaken.number("/errors/0/row")).isEqualTo(2);
-        admin.put(event("/allocations"), "[null,{}]").expect(400);
-        as(kim).put(event("/allocations"), "[]").expect(403);
+        admin.put(sale("/allocations"), "[null,{}]").expect(400);
+        as(kim).put(sale("/allocations"), "[]").expect(403);
         assertThat(shares("quantity")).containsExactly("3");
     }
 
@@ -526,7 +526,7 @@ class AllocationIT {
 
         plan(3, start, start.plusSeconds(60), "");
         list(lee, 3);
-        assertThat(take(lee, 1, "early").code()).isEqualTo("EVENT_NOT_OPEN");
+        assertThat(take(lee, 1, "early").code()).isEqualTo("SALE_NOT_OPEN");
         assertThat(as(lee).get("/api/allocations/me").body()).isEmpty();
         assertThat(merchant.command(id, "open").text("status")).isEqualTo("OPEN");
         notices.await(it -> it.customerId().equals(lee.id()));
@@ -552,7 +552,7 @@ class AllocationIT {
         plan(3, "");
         list(kim, 1, lee, 1, park, 1);
         var order = take(kim, 1, "first").expect(201).orderId();
-        as(lee).delete(event("/entries/me")).expect(204);
+        as(lee).delete(sale("/entries/me")).expect(204);
 
         TestClock.RUNNING.advance(Duration.ofDays(6));
         notices.await(it -> it instanceof AllocationEnding && it.saleId().equals(id));
@@ -562,7 +562,7 @@ class AllocationIT {
         assertThat(warehouse.isReturned(id)).as("while an order is not paid").isFalse();
         lapse(order, kim);
 
-        assertThat(late.code()).isEqualTo("EVENT_CLOSED");
+        assertThat(late.code()).isEqualTo("SALE_CLOSED");
         assertThat(notices.messages())
                 .filteredOn(it -> it instanceof AllocationEnding && it.saleId().equals(id))
                 .extracting(SaleNotice::customerId)
@@ -581,13 +581,13 @@ class AllocationIT {
 
         merchant.command(id, "close");
         var first = placed(lee);
-        var withdrawn = as(lee).delete(event("/allocation-requests/me"));
+        var withdrawn = as(lee).delete(sale("/allocation-requests/me"));
         lapse(first.orderId(), lee);
         pay(placed(park).orderId(), park, 1);
 
         assertThat(first.paymentWindow()).isEqualTo(Duration.ofDays(2));
         assertThat(withdrawn.code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
-        assertThat(as(park).get(event("/allocation-requests/me")).text("granted")).isEqualTo("1");
+        assertThat(as(park).get(sale("/allocation-requests/me")).text("granted")).isEqualTo("1");
         awaitStatus("CLOSED");
         var notGranted =
                 notices.await(it -> it instanceof AllocationRequestNotGranted && it.saleId().equals(id));
@@ -605,7 +605,7 @@ class AllocationIT {
 
         pay(give(lee, 2).expect(201).orderId(), lee, 2);
         awaitStatus("KEPT");
-        var file = admin.with("Accept", "text/csv").get(event("/allocations")).content();
+        var file = admin.with("Accept", "text/csv").get(sale("/allocations")).content();
         assertThat(warehouse.isReturned(id)).isFalse();
         admin.put("/api/allocations/" + id + "/leftover", "{\"to\":\"SALE\"}");
 
@@ -639,7 +639,7 @@ class AllocationIT {
         pay(take(lee, 3, "first").expect(201).orderId(), lee, 3);
         plan(100, "");
 
-        var suggested = admin.get(event("/allocations/suggestion?perCustomer=999"));
+        var suggested = admin.get(sale("/allocations/suggestion?perCustomer=999"));
 
         var emails = List.of(kim.email(), lee.email());
         assertThat(suggested.text("rule")).startsWith("100 units in proportion");
@@ -647,7 +647,7 @@ class AllocationIT {
                 .filteredOn(row -> emails.contains(row.path("email").asString()))
                 .extracting(row -> row.path("name").asString(), row -> row.path("spent").asLong())
                 .containsExactly(tuple("Lee", 3 * PRICE), tuple("Kim", PRICE));
-        admin.get(event("/allocations/suggestion?months=0")).expect(400);
+        admin.get(sale("/allocations/suggestion?months=0")).expect(400);
     }
 
     @Test
@@ -703,7 +703,7 @@ class AllocationIT {
         awaitNames.accept("SPENT", List.of("Lee", "Kim", "Other"));
         awaitNames.accept("LAST_ORDER", List.of("Kim", "Lee", "Other"));
 
-        admin.post(event("/cancellation"), "{\"message\":\"Corked.\"}").expect(200);
+        admin.post(sale("/cancellation"), "{\"message\":\"Corked.\"}").expect(200);
         awaitNames.accept("SPENT", List.of("Other", "Other", "Other"));
     }
 
@@ -729,7 +729,7 @@ class AllocationIT {
                         .isEqualTo("CHARGEBACK"));
         plan(100, "");
 
-        var suggested = admin.get(event("/allocations/suggestion?perCustomer=999"));
+        var suggested = admin.get(sale("/allocations/suggestion?perCustomer=999"));
 
         assertThat(suggested.at("rows"))
                 .extracting(row -> row.path("email").asString())
@@ -764,9 +764,9 @@ class AllocationIT {
         notices.await(it -> it instanceof AllocationWithdrawn && it.customerId().equals(kim.id()));
         await().until(() -> warehouse.isReturned(id));
         assertThat(as(kim).get("/api/allocations/me").body()).isEmpty();
-        assertThat(take(kim, 1, "late").code()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(take(kim, 1, "late").code()).isEqualTo("SALE_NOT_FOUND");
         assertThat(admin.get("/api/allocations").values("id")).doesNotContain(id.toString());
-        assertThat(merchant.delete(id).code()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(merchant.delete(id).code()).isEqualTo("SALE_NOT_FOUND");
     }
 
     @Test
@@ -784,7 +784,7 @@ class AllocationIT {
                 assertThat(taken.status()).isIn(403, 404);
                 assertThat(as(customer).get("/api/orders").at("/content")).isEmpty();
             } else {
-                assertThat(deletion.join().code()).isEqualTo("EVENT_HAS_CUSTOMERS");
+                assertThat(deletion.join().code()).isEqualTo("SALE_HAS_CUSTOMERS");
                 taken.expect(201);
                 assertThat(status()).isEqualTo("OPEN");
             }
@@ -818,7 +818,7 @@ class AllocationIT {
                  "startsAt":"%s","endsAt":"%s"%s}
                 """
                         .formatted(merchant.wine, quantity, PRICE, start, end, more);
-        var answer = admin.post("/api/events", body);
+        var answer = admin.post("/api/sales", body);
         if (answer.status() == 201) {
             id = new SaleId(UUID.fromString(answer.text("id")));
             await().until(() -> !status().equals("ALLOTTING"));
@@ -837,7 +837,7 @@ class AllocationIT {
                 IntStream.range(0, rows.length / 2)
                         .mapToObj(i -> share((Member) rows[2 * i], rows[2 * i + 1]))
                         .collect(Collectors.joining(",", "[", "]"));
-        return admin.put(event("/allocations"), body);
+        return admin.put(sale("/allocations"), body);
     }
 
     private static String share(Member member, Object quantity) {
@@ -846,19 +846,19 @@ class AllocationIT {
 
     private Answer csv(String method, String path, String file) {
         return admin.with("Content-Type", "text/csv")
-                .send(method, event("/allocations" + path), file.getBytes(UTF_8));
+                .send(method, sale("/allocations" + path), file.getBytes(UTF_8));
     }
 
     private Answer take(Member member, int quantity, String key) {
-        return as(member).withKey(key).post(event("/entries"), "{\"quantity\":" + quantity + "}");
+        return as(member).withKey(key).post(sale("/entries"), "{\"quantity\":" + quantity + "}");
     }
 
     private Answer request(Member member, int quantity) {
-        return as(member).put(event("/allocation-requests/me"), "{\"quantity\":" + quantity + "}");
+        return as(member).put(sale("/allocation-requests/me"), "{\"quantity\":" + quantity + "}");
     }
 
     private Answer give(Member member, int quantity) {
-        return admin.post(event("/allocations/grants"), share(member, quantity));
+        return admin.post(sale("/allocations/grants"), share(member, quantity));
     }
 
     private JsonNode own(Member member) {
@@ -866,7 +866,7 @@ class AllocationIT {
     }
 
     private List<String> shares(String field) {
-        return admin.get(event("/allocations"))
+        return admin.get(sale("/allocations"))
                 .body()
                 .valueStream()
                 .map(row -> row.path(field).asString())
@@ -874,7 +874,7 @@ class AllocationIT {
     }
 
     private List<String> log() {
-        return admin.get(event("/allocations/log")).values("action").reversed();
+        return admin.get(sale("/allocations/log")).values("action").reversed();
     }
 
     private String status() {
@@ -914,7 +914,7 @@ class AllocationIT {
         return shop.as(member.id());
     }
 
-    private String event(String path) {
-        return "/api/events/" + id + path;
+    private String sale(String path) {
+        return "/api/sales/" + id + path;
     }
 }

@@ -73,9 +73,9 @@ class BallotIT {
                 "{\"items\":[{\"productId\":\"%s\",\"quantity\":1},{\"productId\":\"%s\",\"quantity\":1}]}"
                         .formatted(merchant.wine, second);
         var ballot = merchant.created(plan().ballot(true).withReview());
-        var path = "/api/events/" + ballot;
+        var path = "/api/sales/" + ballot;
         merchant.change(ballot, both).expect(200);
-        shop.customer.post(path + "/entries").assertProblem(409, "EVENT_NOT_OPEN");
+        shop.customer.post(path + "/entries").assertProblem(409, "SALE_NOT_OPEN");
         merchant.command(ballot, "open").expect(200);
         var entrants = Stream.generate(shop::newCustomer).limit(3).toList();
         for (var entrant : entrants) {
@@ -101,7 +101,7 @@ class BallotIT {
                 .containsOnlyOnce("[1,0],\"acceptsFewer\":false,\"state\":\"EXCLUDED\"");
         assertThat(list.header("Cache-Control")).contains("public");
         shop.visitor.with("If-None-Match", list.header("ETag")).get(path + "/lots").expect(304);
-        excluded.delete(path + "/entries/me").assertProblem(409, "EVENT_CLOSED");
+        excluded.delete(path + "/entries/me").assertProblem(409, "SALE_CLOSED");
         shop.admin.delete(exclusion).expect(409);
 
         shop.newCustomer().get(path + "/entries/me?optional=true").expect(204);
@@ -182,7 +182,7 @@ class BallotIT {
     @Test
     void the_outcomes_follow_the_orders_also_after_the_end_and_the_audit_compares_them() {
         var ballot = merchant.opened(plan().ballot(false).quantity(3).perCustomer(3));
-        var path = "/api/events/" + ballot;
+        var path = "/api/sales/" + ballot;
         shop.customer.post(path + "/entries", "{\"quantity\":3}").expect(202);
         shop.visitor.get(path + "/outcomes").assertProblem(409, "WRONG_STATUS");
         merchant.reach(ballot, "drawAt");
@@ -262,13 +262,13 @@ class BallotIT {
         assertThat(lots).extracting(BallotLot::place).containsExactly(1, 2, 3, 4, 5);
         assertThat(lots).extracting(BallotLot::units).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
         assertThat(lots).allMatch(it -> it.score().equals(Lottery.hash("seed:" + it.units())));
-        cancelSale("/api/events/" + ballot);
+        cancelSale("/api/sales/" + ballot);
     }
 
     @Test
     void each_entry_around_the_closing_is_in_the_list_or_was_refused() {
         var ballot = merchant.opened(plan().ballot(false));
-        var path = "/api/events/" + ballot;
+        var path = "/api/sales/" + ballot;
         shop.customer.post(path + "/entries").expect(202);
         var hasBegun = new CountDownLatch(8);
         var accepted =
@@ -286,11 +286,11 @@ class BallotIT {
     @Test
     void a_ballot_with_entrants_ends_early_only_by_telling_them() {
         var ballot = merchant.opened(plan().ballot(false));
-        var path = "/api/events/" + ballot;
+        var path = "/api/sales/" + ballot;
         shop.customer.post(path + "/entries").expect(202);
 
         merchant.command(ballot, "close").assertProblem(409, "WRONG_STATUS");
-        merchant.delete(ballot).assertProblem(409, "EVENT_HAS_CUSTOMERS");
+        merchant.delete(ballot).assertProblem(409, "SALE_HAS_CUSTOMERS");
         cancelSale(path);
 
         assertThat(notices.await(2, it -> it.customerId().equals(shop.customer.id())))
@@ -303,7 +303,7 @@ class BallotIT {
     void each_change_of_an_entry_is_confirmed_once_and_its_receipt_outlives_a_deleted_lot()
             throws ParseException {
         var ballot = merchant.opened(plan().ballot(false));
-        var path = "/api/events/" + ballot;
+        var path = "/api/sales/" + ballot;
         var cheated = shop.customer;
         var other = shop.newCustomer();
         cheated.post(path + "/entries").expect(202);
@@ -351,7 +351,7 @@ class BallotIT {
     void a_server_that_cannot_verify_a_known_round_plans_only_ballots_without_the_beacon() {
         beacon.isBroken = true;
         try {
-            assertThat(shop.admin.post("/api/events", plan().ballot(true).json()).invalidField())
+            assertThat(shop.admin.post("/api/sales", plan().ballot(true).json()).invalidField())
                     .isEqualTo("ballot.usesBeacon");
             merchant.delete(merchant.created(plan().ballot(false))).expect(204);
         } finally {
@@ -363,20 +363,20 @@ class BallotIT {
     void plans_and_entries_are_checked() {
         assertThat(
                         shop.admin
-                                .post("/api/events", plan().ballot(false).withWaitlist().json())
+                                .post("/api/sales", plan().ballot(false).withWaitlist().json())
                                 .invalidField())
                 .isEqualTo("kind");
         assertThat(
                         shop.admin
                                 .post(
-                                        "/api/events",
+                                        "/api/sales",
                                         plan().ballot(false)
                                                 .endsAt(TestClock.now().plusSeconds(800))
                                                 .json())
                                 .invalidField())
                 .isEqualTo("ballot.drawAt");
         var path =
-                "/api/events/"
+                "/api/sales/"
                         + merchant.opened(plan().ballot(false).safeguard("boughtBefore", true));
 
         assertThat(shop.customer.post(path + "/entries", "{\"quantity\":2}").invalidField())

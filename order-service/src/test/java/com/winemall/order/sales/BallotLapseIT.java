@@ -87,8 +87,8 @@ class BallotLapseIT {
                 .expect(200);
         var end = TestClock.now().plus(Duration.ofDays(10));
         ballot = merchant.opened(plan().ballot(false).quantity(1).endsAt(end));
-        shop.customer.post("/api/events/" + ballot + "/entries").expect(202);
-        shop.newCustomer().post("/api/events/" + ballot + "/entries").expect(202);
+        shop.customer.post("/api/sales/" + ballot + "/entries").expect(202);
+        shop.newCustomer().post("/api/sales/" + ballot + "/entries").expect(202);
         merchant.reach(ballot, "drawAt");
         merchant.awaitStage(ballot, "DRAWN");
         var placed = shop.saga.await(OrderPlaced.class, it -> ballot.equals(it.saleId()));
@@ -268,7 +268,7 @@ class BallotLapseIT {
                         .until(
                                 () ->
                                         shop.visitor
-                                                .get("/api/events/" + ballot + "/outcomes")
+                                                .get("/api/sales/" + ballot + "/outcomes")
                                                 .content(),
                                 it -> it.contains("PASSED_ON"));
         var line = JsonMapper.shared().readTree(outcomes.lines().toList().get(1));

@@ -134,7 +134,7 @@ class CallersIT {
     void a_release_tells_who_got_the_bottle_who_came_too_late_and_who_did_not_come() {
         var release = merchant.opened(plan().quantity(1));
         var order = enter(release, kim).text("orderId");
-        shop.as(kim.id()).put("/api/events/" + release + "/allocation-requests/me", "{\"quantity\":2}");
+        shop.as(kim.id()).put("/api/sales/" + release + "/allocation-requests/me", "{\"quantity\":2}");
         enter(release, lee);
         merchant.command(release, "close");
 
@@ -161,7 +161,7 @@ class CallersIT {
         List.of(kim, lee, park, choi).forEach(customer -> enter(release, customer));
         assertThat(attempt(choi, release)).isEqualTo("WAITING 3");
 
-        shop.as(lee.id()).delete("/api/events/" + release + "/entries/me");
+        shop.as(lee.id()).delete("/api/sales/" + release + "/entries/me");
         merchant.command(release, "close");
 
         await().until(() -> attempt(choi, release), "NOT_SERVED 2"::equals);
@@ -172,7 +172,7 @@ class CallersIT {
     @Test
     void an_allocation_tells_the_share_and_that_it_was_declined() {
         var allocation = merchant.opened(plan().allocation());
-        var path = "/api/events/" + allocation;
+        var path = "/api/sales/" + allocation;
 
         shop.admin.put(
                 path + "/allocations",
@@ -183,7 +183,7 @@ class CallersIT {
 
         assertThat(part(kim, allocation).path("share"))
                 .hasToString("{\"quantity\":1,\"declined\":true,\"removed\":false}");
-        assertThat(support.get(of(lee, "/events")).values("eventId"))
+        assertThat(support.get(of(lee, "/participations")).values("saleId"))
                 .doesNotContain(allocation.toString());
     }
 
@@ -201,7 +201,7 @@ class CallersIT {
         await().until(() -> enter(ballot, kim).status() == 202);
         enter(ballot, lee).expect(202);
 
-        shop.as(lee.id()).delete("/api/events/" + ballot + "/entries/me").expect(204);
+        shop.as(lee.id()).delete("/api/sales/" + ballot + "/entries/me").expect(204);
 
         assertThat(part(kim, ballot).path("quantity").asInt()).isEqualTo(3);
         assertThat(attempt(kim, ballot)).isEqualTo("LOT_ENTERED 0");
@@ -209,14 +209,14 @@ class CallersIT {
     }
 
     private Answer enter(SaleId release, Member customer) {
-        return shop.as(customer.id()).post("/api/events/" + release + "/entries", "{}");
+        return shop.as(customer.id()).post("/api/sales/" + release + "/entries", "{}");
     }
 
-    private JsonNode part(Member customer, SaleId event) {
-        return support.get(of(customer, "/events"))
+    private JsonNode part(Member customer, SaleId sale) {
+        return support.get(of(customer, "/participations"))
                 .body()
                 .valueStream()
-                .filter(it -> it.path("eventId").asString().equals(event.toString()))
+                .filter(it -> it.path("saleId").asString().equals(sale.toString()))
                 .findAny()
                 .orElseThrow();
     }

@@ -44,15 +44,15 @@ class ChangeReleaseIT {
     }
 
     @Test
-    void everything_changes_until_the_event_opens() {
-        var event = merchant.created(plan().price(9_000L).arrivalsPerSecond(5));
+    void everything_changes_until_the_sale_opens() {
+        var sale = merchant.created(plan().price(9_000L).arrivalsPerSecond(5));
         var otherWine = new ProductId(UUID.randomUUID());
         warehouse.has(otherWine, 100);
         var start = TestClock.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.MICROS);
 
         var changed =
                 merchant.change(
-                        event,
+                        sale,
                         """
                         {"name":"Later","productId":"%s","quantity":20,"price":null,
                          "startsAt":"%s","endsAt":"%s","perCustomer":2,"waitingLine":true,
@@ -68,10 +68,10 @@ class ChangeReleaseIT {
         assertThat(changed.number("perCustomer")).isEqualTo(2);
         assertThat(changed.at("waitingLine").asBoolean()).isTrue();
         assertThat(changed.has("arrivalsPerSecond")).isFalse();
-        var opened = merchant.command(event, "open");
+        var opened = merchant.command(sale, "open");
         assertThat(opened.text("status")).isEqualTo("OPEN");
         assertThat(opened.number("price")).isEqualTo(Warehouse.LIST_PRICE);
-        assertThat(warehouse.allotments(event))
+        assertThat(warehouse.allotments(sale))
                 .singleElement()
                 .satisfies(command -> {
                     assertThat(command.productId()).isEqualTo(otherWine);
@@ -80,72 +80,72 @@ class ChangeReleaseIT {
     }
 
     @Test
-    void the_end_of_an_open_event_can_change() {
-        var event = merchant.opened(plan().endsAt(TestClock.now().plusSeconds(400)));
+    void the_end_of_an_open_sale_can_change() {
+        var sale = merchant.opened(plan().endsAt(TestClock.now().plusSeconds(400)));
         var soon = TestClock.now().plusSeconds(3).truncatedTo(ChronoUnit.MICROS);
 
-        assertThat(merchant.change(event, "{\"quantity\":10}").number("quantity"))
+        assertThat(merchant.change(sale, "{\"quantity\":10}").number("quantity"))
                 .as("nothing changes")
                 .isEqualTo(10);
         // Opened by hand: the planned start is later than this end.
-        assertThat(merchant.endAt(event, soon).invalidField()).isEqualTo("endsAt");
+        assertThat(merchant.endAt(sale, soon).invalidField()).isEqualTo("endsAt");
         var end = TestClock.now().plusSeconds(500).truncatedTo(ChronoUnit.MICROS);
-        assertThat(merchant.endAt(event, end).text("endsAt")).isEqualTo(end.toString());
-        assertThat(enter(event).text("outcome")).isEqualTo("ADMITTED");
-        merchant.command(event, "close");
-        assertThat(merchant.endAt(event, end).code()).isEqualTo("WRONG_STATUS");
+        assertThat(merchant.endAt(sale, end).text("endsAt")).isEqualTo(end.toString());
+        assertThat(enter(sale).text("outcome")).isEqualTo("ADMITTED");
+        merchant.command(sale, "close");
+        assertThat(merchant.endAt(sale, end).code()).isEqualTo("WRONG_STATUS");
     }
 
     @Test
     void an_open_release_shrinks_to_what_is_promised_and_admits_no_more() {
-        var event = merchant.opened(plan());
-        enter(event).expect(201);
-        enter(event).expect(201);
-        var writeOffs = "/api/events/" + event + "/write-offs";
+        var sale = merchant.opened(plan());
+        enter(sale).expect(201);
+        enter(sale).expect(201);
+        var writeOffs = "/api/sales/" + sale + "/write-offs";
         var dropped = "{\"quantity\":2,\"reason\":\"Dropped\"}";
 
-        var tooFew = merchant.change(event, "{\"quantity\":1}");
-        merchant.change(event, "{\"quantity\":5}").expect(200);
+        var tooFew = merchant.change(sale, "{\"quantity\":1}");
+        merchant.change(sale, "{\"quantity\":5}").expect(200);
         admin.with("Idempotency-Key", "a").post(writeOffs, dropped).expect(200);
         admin.with("Idempotency-Key", "a").post(writeOffs, dropped).expect(200);
 
         assertThat(tooFew.code()).isEqualTo("UNITS_PROMISED");
         assertThat(tooFew.number("promised")).isEqualTo(2);
-        assertThat(merchant.view(event).number("remaining")).isEqualTo(1);
-        enter(event).expect(201);
-        await().until(() -> enter(event).code().equals("SOLD_OUT"));
+        assertThat(merchant.view(sale).number("remaining")).isEqualTo(1);
+        enter(sale).expect(201);
+        await().until(() -> enter(sale).code().equals("SOLD_OUT"));
         await().untilAsserted(() ->
-                assertThat(warehouse.reductions(event))
+                assertThat(warehouse.reductions(sale))
                         .extracting(ReduceAllotment::givenBack, ReduceAllotment::writtenOff)
                         .containsExactlyInAnyOrder(tuple(5, 0), tuple(5, 2)));
         await().untilAsserted(() ->
-                assertThat(admin.get("/api/events/" + event + "/audit").number("drift")).isZero());
+                assertThat(admin.get("/api/sales/" + sale + "/audit").number("drift")).isZero());
     }
 
     @Test
-    void until_an_event_opens_to_all_a_tier_has_its_own_customers_and_units() {
+    void until_a_sale_opens_to_all_a_tier_has_its_own_customers_and_units() {
         var forAll = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
-        var event = merchant.opened(plan().vipFirst(2, forAll));
+        var sale = merchant.opened(plan().vipFirst(2, forAll));
 
-        var tooEarly = enter(event);
-        assertThat(tooEarly.code()).isEqualTo("EVENT_NOT_OPEN");
+        var tooEarly = enter(sale);
+        assertThat(tooEarly.code()).isEqualTo("SALE_NOT_OPEN");
         assertThat(tooEarly.text("startsAt")).isEqualTo(forAll.toString());
-        assertThat(enter(event, vip()).text("outcome")).isEqualTo("ADMITTED");
-        assertThat(merchant.view(event).number("remaining")).isEqualTo(1);
-        assertThat(enter(event, vip()).text("outcome")).isEqualTo("ADMITTED");
-        assertThat(enter(event, vip()).code()).isEqualTo("SOLD_OUT");
-        assertThat(merchant.view(event).text("status")).isEqualTo("SOLD_OUT");
-        assertThat(merchant.view(event).text("/tiers/0/grade")).isEqualTo("VIP");
-        assertThat(merchant.view(event).text("/tiers/1/opensAt")).isEqualTo(forAll.toString());
+        assertThat(enter(sale, vip()).text("outcome")).isEqualTo("ADMITTED");
+        assertThat(merchant.view(sale).number("remaining")).isEqualTo(1);
+        assertThat(enter(sale, vip()).text("outcome")).isEqualTo("ADMITTED");
+        assertThat(enter(sale, vip()).code()).isEqualTo("SOLD_OUT");
+        assertThat(merchant.view(sale).text("status")).isEqualTo("SOLD_OUT");
+        assertThat(merchant.view(sale).text("/tiers/0/grade")).isEqualTo("VIP");
+        assertThat(merchant.view(sale).text("/tiers/1/opensAt")).isEqualTo(forAll.toString());
     }
 
     @Test
     void the_lookup_for_mails_has_the_real_openings_and_follows_a_cancellation() {
         var forAll = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
-        var event = merchant.opened(plan().vipFirst(2, forAll));
+        var sale = merchant.opened(plan().vipFirst(2, forAll));
         var service = vip().withToken(null).asService();
 
-        var open = service.get("/lookups/sales/" + event).expect(200);
+        var open = service.get("/lookups/sales/" + sale).expect(200);
         assertThat(open.body().propertyNames())
                 .contains(
                         "id",
@@ -165,17 +165,17 @@ class ChangeReleaseIT {
                                 .at("/openings/0")
                                 .propertyNames())
                 .containsExactlyInAnyOrder("at", "blocked");
-        assertThat(service.get("/lookups/releases").content()).contains(event.toString());
-        assertThat(stageOf(event.toString(), service)).isEqualTo("OPEN");
+        assertThat(service.get("/lookups/releases").content()).contains(sale.toString());
+        assertThat(stageOf(sale.toString(), service)).isEqualTo("OPEN");
 
         Client.admin(service.port())
-                .post("/api/events/" + event + "/cancellation", "{\"message\":\"Corked.\"}");
+                .post("/api/sales/" + sale + "/cancellation", "{\"message\":\"Corked.\"}");
 
-        var cancelledSale = service.get("/lookups/sales/" + event);
+        var cancelledSale = service.get("/lookups/sales/" + sale);
         assertThat(cancelledSale.text("cancellationMessage")).isEqualTo("Corked.");
         assertThat(cancelledSale.at("over").asBoolean()).isTrue();
-        assertThat(stageOf(event.toString(), service)).isEqualTo("CANCELED");
-        assertThat(service.get("/lookups/releases").content()).doesNotContain(event.toString());
+        assertThat(stageOf(sale.toString(), service)).isEqualTo("CANCELED");
+        assertThat(service.get("/lookups/releases").content()).doesNotContain(sale.toString());
     }
 
     @Test
@@ -194,37 +194,37 @@ class ChangeReleaseIT {
     }
 
     @Test
-    void tiers_can_be_changed_until_the_event_opens() {
-        var event = merchant.created(plan());
-        var start = merchant.view(event).text("startsAt");
+    void tiers_can_be_changed_until_the_sale_opens() {
+        var sale = merchant.created(plan());
+        var start = merchant.view(sale).text("startsAt");
         var later = Instant.parse(start).plusSeconds(60);
 
-        assertThat(merchant.change(event, tiers(later, start)).invalidField())
+        assertThat(merchant.change(sale, tiers(later, start)).invalidField())
                 .isEqualTo("tiers[0].opensAt");
-        assertThat(merchant.change(event, tiers(start, start)).invalidField())
+        assertThat(merchant.change(sale, tiers(start, start)).invalidField())
                 .isEqualTo("tiers[1].opensAt");
-        assertThat(merchant.change(event, tiers(start, later)).at("tiers").size()).isEqualTo(2);
-        assertThat(merchant.view(event).at("tiers").size()).isEqualTo(2);
-        assertThat(merchant.change(event, "{\"tiers\":null}").has("tiers")).isFalse();
+        assertThat(merchant.change(sale, tiers(start, later)).at("tiers").size()).isEqualTo(2);
+        assertThat(merchant.view(sale).at("tiers").size()).isEqualTo(2);
+        assertThat(merchant.change(sale, "{\"tiers\":null}").has("tiers")).isFalse();
     }
 
     @Test
     void a_group_enters_before_all_other_customers() {
         var club = UUID.randomUUID();
-        var event = merchant.created(plan());
-        var start = merchant.view(event).text("startsAt");
+        var sale = merchant.created(plan());
+        var start = merchant.view(sale).text("startsAt");
         var tiers = "{\"tiers\":[{\"groupId\":\"%s\",\"opensAt\":\"%s\"}%s]}";
         var forAll = ",{\"opensAt\":\"%s\"}".formatted(Instant.parse(start).plusSeconds(60));
 
-        assertThat(merchant.change(event, tiers.formatted(club, start, "")).invalidField())
+        assertThat(merchant.change(sale, tiers.formatted(club, start, "")).invalidField())
                 .isEqualTo("tiers[0].groupId");
-        merchant.change(event, tiers.formatted(club, start, forAll)).expect(200);
-        merchant.command(event, "open").expect(200);
-        merchant.awaitStatus(event, "OPEN");
+        merchant.change(sale, tiers.formatted(club, start, forAll)).expect(200);
+        merchant.command(sale, "open").expect(200);
+        merchant.awaitStatus(sale, "OPEN");
 
-        assertThat(enter(event, vip()).code()).isEqualTo("EVENT_NOT_OPEN");
+        assertThat(enter(sale, vip()).code()).isEqualTo("SALE_NOT_OPEN");
         assertThat(
-                        enter(event, Client.newPerson(port, id -> TestTokens.inGroup(id, club)))
+                        enter(sale, Client.newPerson(port, id -> TestTokens.inGroup(id, club)))
                                 .text("outcome"))
                 .isEqualTo("ADMITTED");
     }
@@ -237,7 +237,7 @@ class ChangeReleaseIT {
     }
 
     @Test
-    void an_event_that_ends_earlier_or_later_than_planned_closes_at_the_new_time() {
+    void a_sale_that_ends_earlier_or_later_than_planned_closes_at_the_new_time() {
         var start = TestClock.now().minusSeconds(1);
         var inAnHour = start.plusSeconds(3_600);
         var shorter = merchant.opened(plan().startsAt(start).endsAt(inAnHour));
@@ -251,7 +251,7 @@ class ChangeReleaseIT {
         TestClock.RUNNING.advanceTo(soon.plusSeconds(1));
 
         merchant.awaitStatus(shorter, "CLOSED");
-        assertThat(enter(shorter).code()).isEqualTo("EVENT_CLOSED");
+        assertThat(enter(shorter).code()).isEqualTo("SALE_CLOSED");
         assertThat(enter(longer).text("outcome")).isEqualTo("ADMITTED");
     }
 
@@ -270,96 +270,96 @@ class ChangeReleaseIT {
                 "{\"remaining\":7}|remaining",
             })
     void invalid_and_impossible_changes_are_refused(String body, String field) {
-        var event = merchant.created(plan());
-        var before = merchant.view(event);
+        var sale = merchant.created(plan());
+        var before = merchant.view(sale);
 
-        var refused = merchant.change(event, body);
+        var refused = merchant.change(sale, body);
 
         assertThat(refused.code()).isEqualTo("INVALID_REQUEST");
         assertThat(refused.invalidField()).isEqualTo(field);
-        var after = merchant.view(event);
+        var after = merchant.view(sale);
         assertThat(after.at("name")).isEqualTo(before.at("name"));
         assertThat(after.at("endsAt")).isEqualTo(before.at("endsAt"));
     }
 
     @Test
-    void only_operators_change_events_that_exist() {
-        var event = merchant.created(plan());
-        var path = "/api/events/" + event;
+    void only_operators_change_sales_that_exist() {
+        var sale = merchant.created(plan());
+        var path = "/api/sales/" + sale;
 
         assertThat(Client.customer(port).patch(path, "{}").code()).isEqualTo("FORBIDDEN");
         assertThat(merchant.change(new SaleId(UUID.randomUUID()), "{}").code())
-                .isEqualTo("EVENT_NOT_FOUND");
+                .isEqualTo("SALE_NOT_FOUND");
     }
 
     @Test
-    void a_planned_event_is_deleted_and_returns_its_units_also_if_the_first_request_is_lost() {
-        var event = merchant.created(plan());
-        assertThat(listed()).contains(event.toString());
+    void a_planned_sale_is_deleted_and_returns_its_units_also_if_the_first_request_is_lost() {
+        var sale = merchant.created(plan());
+        assertThat(listed()).contains(sale.toString());
         warehouse.silent(true);
 
-        merchant.delete(event).expect(204);
+        merchant.delete(sale).expect(204);
 
-        await().until(() -> warehouse.isReturned(event));
+        await().until(() -> warehouse.isReturned(sale));
         warehouse.silent(false);
-        merchant.awaitStored(event, "CLOSED");
-        assertThat(listed()).doesNotContain(event.toString());
-        assertThat(merchant.view(event).code()).isEqualTo("EVENT_NOT_FOUND");
-        assertThat(enter(event).code()).isEqualTo("EVENT_NOT_FOUND");
-        assertThat(merchant.delete(event).code()).isEqualTo("EVENT_NOT_FOUND");
+        merchant.awaitStored(sale, "CLOSED");
+        assertThat(listed()).doesNotContain(sale.toString());
+        assertThat(merchant.view(sale).code()).isEqualTo("SALE_NOT_FOUND");
+        assertThat(enter(sale).code()).isEqualTo("SALE_NOT_FOUND");
+        assertThat(merchant.delete(sale).code()).isEqualTo("SALE_NOT_FOUND");
         assertThat(List.of("open", "pause", "resume", "close"))
-                .map(command -> merchant.command(event, command))
+                .map(command -> merchant.command(sale, command))
                 .map(Answer::code)
-                .containsOnly("EVENT_NOT_FOUND");
+                .containsOnly("SALE_NOT_FOUND");
     }
 
     @Test
-    void an_event_that_is_deleted_while_it_asks_for_its_units_never_opens(
+    void a_sale_that_is_deleted_while_it_asks_for_its_units_never_opens(
             @Autowired ShortenedTimeouts timeouts) {
         timeouts.shorten();
         warehouse.silent(true);
-        var event = merchant.created(plan().startsAt(TestClock.now()));
-        awaitAsTimePasses().until(() -> !warehouse.allotments(event).isEmpty());
+        var sale = merchant.created(plan().startsAt(TestClock.now()));
+        awaitAsTimePasses().until(() -> !warehouse.allotments(sale).isEmpty());
 
-        merchant.delete(event).expect(204);
-        warehouse.repeats(warehouse.allotments(event));
+        merchant.delete(sale).expect(204);
+        warehouse.repeats(warehouse.allotments(sale));
         warehouse.silent(false);
 
-        merchant.awaitStored(event, "CLOSED");
-        assertThat(enter(event).code()).isEqualTo("EVENT_NOT_FOUND");
+        merchant.awaitStored(sale, "CLOSED");
+        assertThat(enter(sale).code()).isEqualTo("SALE_NOT_FOUND");
     }
 
     @Test
-    void an_open_event_is_deleted_only_after_it_was_closed_without_customers() {
+    void an_open_sale_is_deleted_only_after_it_was_closed_without_customers() {
         var unvisited = merchant.opened(plan());
         var visited = merchant.opened(plan());
-        assertThat(merchant.delete(unvisited).code()).isEqualTo("EVENT_STILL_OPEN");
+        assertThat(merchant.delete(unvisited).code()).isEqualTo("SALE_STILL_OPEN");
 
         assertThat(enter(visited).text("outcome")).isEqualTo("ADMITTED");
         merchant.command(visited, "close");
         merchant.command(unvisited, "close");
 
         awaitAsTimePasses()
-                .until(() -> merchant.delete(visited).code().equals("EVENT_HAS_CUSTOMERS"));
+                .until(() -> merchant.delete(visited).code().equals("SALE_HAS_CUSTOMERS"));
         awaitAsTimePasses().until(() -> merchant.delete(unvisited).status() == 204);
         await().until(() -> warehouse.isReturned(unvisited));
         assertThat(listed()).contains(visited.toString()).doesNotContain(unvisited.toString());
     }
 
     private List<String> listed() {
-        return admin.get("/api/events").values("id");
+        return admin.get("/api/sales").values("id");
     }
 
     private Client vip() {
         return Client.newPerson(port, TestTokens::vip);
     }
 
-    private Answer enter(SaleId event) {
-        return enter(event, Client.customer(port));
+    private Answer enter(SaleId sale) {
+        return enter(sale, Client.customer(port));
     }
 
-    private static Answer enter(SaleId event, Client customer) {
-        return customer.post("/api/events/" + event + "/entries", "{}");
+    private static Answer enter(SaleId sale, Client customer) {
+        return customer.post("/api/sales/" + sale + "/entries", "{}");
     }
 
     private static String stageOf(String sale, Client service) {

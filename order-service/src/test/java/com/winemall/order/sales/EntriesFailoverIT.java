@@ -48,10 +48,10 @@ class EntriesFailoverIT {
         try (var shop = new Shop(port);
                 var merchant = new Merchant(shop.admin, jdbc)) {
             var up = meters.get("winemall.redis.up").gauge();
-            var event = merchant.opened(plan().quantity(2));
+            var sale = merchant.opened(plan().quantity(2));
             var anna = shop.newCustomer().withKey("annas-entry");
             valkey.detachReplica("any");
-            var annas = enter(event, anna).expect(201).orderId();
+            var annas = enter(sale, anna).expect(201).orderId();
 
             long start = System.nanoTime();
             valkey.silencePrimary("any");
@@ -59,21 +59,21 @@ class EntriesFailoverIT {
             shop.visitor.get("/actuator/health").expect(503);
             shop.visitor.get("/actuator/health/readiness").expect(200);
             shop.visitor.get("/actuator/health/liveness").expect(200);
-            enter(event, shop.newCustomer().withKey("bens-entry")).expect(201);
+            enter(sale, shop.newCustomer().withKey("bens-entry")).expect(201);
             var outage = Duration.ofNanos(System.nanoTime() - start);
 
             System.out.printf(
                     "silent primary: entries again after %.1f s%n", outage.toMillis() / 1e3);
             assertThat(outage).isLessThan(RECOVERY_MAX);
             assertThat(up.value()).isOne();
-            assertThat(enter(event, anna).orderId()).isEqualTo(annas);
-            assertThat(enter(event, shop.newCustomer()).code()).isEqualTo("SOLD_OUT");
+            assertThat(enter(sale, anna).orderId()).isEqualTo(annas);
+            assertThat(enter(sale, shop.newCustomer()).code()).isEqualTo("SOLD_OUT");
         }
     }
 
-    private static Answer enter(SaleId event, Client guest) {
+    private static Answer enter(SaleId sale, Client guest) {
         return await().until(
-                        () -> guest.post("/api/events/" + event + "/entries", "{\"quantity\":1}"),
+                        () -> guest.post("/api/sales/" + sale + "/entries", "{\"quantity\":1}"),
                         it -> it.status() != 503);
     }
 }

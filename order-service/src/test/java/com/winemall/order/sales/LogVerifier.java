@@ -15,22 +15,22 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.spi.ToolProvider;
 
-/// Runs the program with which customers check the admission log of an event.
+/// Runs the program with which customers check the admission log of a sale.
 final class LogVerifier {
 
     private static final Path PROGRAM = Path.of("..", "docs", "VerifyAdmissions.java");
     private static final long TIMEOUT_SECONDS = 60;
 
     private final Path directory;
-    private final String event;
+    private final String sale;
     private final Path keys;
 
     /// Compiles the program once: started from its source, each run would take seconds.
     ///
     /// @param keys as the service publishes them
-    LogVerifier(Path directory, SaleId event, String keys) throws IOException {
+    LogVerifier(Path directory, SaleId sale, String keys) throws IOException {
         this.directory = directory;
-        this.event = event.toString();
+        this.sale = sale.toString();
         this.keys = Files.writeString(directory.resolve("keys.json"), keys);
         var javac = ToolProvider.findFirst("javac").orElseThrow();
         int status =
@@ -49,7 +49,7 @@ final class LogVerifier {
     /// A forged log with valid hashes.
     String linked(List<String> lines) throws NoSuchAlgorithmException {
         var log = new StringBuilder();
-        var previous = event;
+        var previous = sale;
         for (var line : lines) {
             previous = line.replaceFirst("(?<=\"previous\":\")[^\"]*", sha256(previous));
             log.append(previous).append('\n');
@@ -74,7 +74,7 @@ final class LogVerifier {
                                 "-XX:+UseSerialGC",
                                 "--class-path=" + directory,
                                 "VerifyAdmissions",
-                                event,
+                                sale,
                                 admissions.toString(),
                                 receipt,
                                 keys.toString()));

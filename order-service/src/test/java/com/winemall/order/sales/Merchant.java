@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// An operator who runs sale events of a new wine, and the [Warehouse] that has it.
+/// An operator who runs sales of a new wine, and the [Warehouse] that has it.
 final class Merchant implements AutoCloseable {
 
     final Warehouse warehouse = new Warehouse();
@@ -31,30 +31,30 @@ final class Merchant implements AutoCloseable {
     }
 
     SaleId created(SalePlanJson plan) {
-        var answer = admin.post("/api/events", plan.or(wine).json()).expect(201);
+        var answer = admin.post("/api/sales", plan.or(wine).json()).expect(201);
         assertThat(answer.text("status")).isEqualTo("SCHEDULED");
-        var event = new SaleId(UUID.fromString(answer.text("id")));
-        planned.add(event);
-        return event;
+        var sale = new SaleId(UUID.fromString(answer.text("id")));
+        planned.add(sale);
+        return sale;
     }
 
     SaleId opened(SalePlanJson plan) {
-        var event = created(plan);
-        assertThat(command(event, "open").expect(200).text("status")).isEqualTo("OPEN");
-        return event;
+        var sale = created(plan);
+        assertThat(command(sale, "open").expect(200).text("status")).isEqualTo("OPEN");
+        return sale;
     }
 
     /// @param what such as `open` or `pause`
-    Answer command(SaleId event, String what) {
-        return admin.post("/api/events/" + event + "/" + what);
+    Answer command(SaleId sale, String what) {
+        return admin.post("/api/sales/" + sale + "/" + what);
     }
 
-    Answer change(SaleId event, String body) {
-        return admin.patch("/api/events/" + event, body);
+    Answer change(SaleId sale, String body) {
+        return admin.patch("/api/sales/" + sale, body);
     }
 
-    Answer endAt(SaleId event, Instant end) {
-        return change(event, "{\"endsAt\":\"%s\"}".formatted(end));
+    Answer endAt(SaleId sale, Instant end) {
+        return change(sale, "{\"endsAt\":\"%s\"}".formatted(end));
     }
 
     /// @param term such as `drawAt`
@@ -75,41 +75,41 @@ final class Merchant implements AutoCloseable {
         return view(ballot).body().at("/ballot/stage").asString();
     }
 
-    Answer delete(SaleId event) {
-        return admin.delete("/api/events/" + event);
+    Answer delete(SaleId sale) {
+        return admin.delete("/api/sales/" + sale);
     }
 
     /// As any visitor reads it.
-    Answer view(SaleId event) {
-        return admin.withToken(null).get("/api/events/" + event);
+    Answer view(SaleId sale) {
+        return admin.withToken(null).get("/api/sales/" + sale);
     }
 
-    void awaitStatus(SaleId event, String status) {
+    void awaitStatus(SaleId sale, String status) {
         awaitAsTimePasses()
-                .untilAsserted(() -> assertThat(view(event).text("status")).isEqualTo(status));
+                .untilAsserted(() -> assertThat(view(sale).text("status")).isEqualTo(status));
     }
 
     /// @return its [SaleStatus], which tells more than the status in answers
-    String storedStatus(SaleId event) {
+    String storedStatus(SaleId sale) {
         return jdbc.sql("select status from sale where id = ?")
-                .param(event.value())
+                .param(sale.value())
                 .query(String.class)
                 .single();
     }
 
-    void awaitStored(SaleId event, String status) {
-        awaitAsTimePasses().untilAsserted(() -> assertThat(storedStatus(event)).isEqualTo(status));
+    void awaitStored(SaleId sale, String status) {
+        awaitAsTimePasses().untilAsserted(() -> assertThat(storedStatus(sale)).isEqualTo(status));
     }
 
-    /// Ends this test's events, so that their pools do not slow the next tests down.
+    /// Ends this test's sales, so that their pools do not slow the next tests down.
     @Override
     public void close() {
         try (warehouse) {
             planned.stream()
-                    .filter(event -> command(event, "close").status() == 409)
-                    .forEach(event ->
+                    .filter(sale -> command(sale, "close").status() == 409)
+                    .forEach(sale ->
                             admin.post(
-                                    "/api/events/" + event + "/cancellation",
+                                    "/api/sales/" + sale + "/cancellation",
                                     "{\"message\":\"The test is over.\"}"));
         }
     }

@@ -40,7 +40,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Sale events with several wines.
+/// Sales with several wines.
 @OrderServiceTest
 class OfferIT {
 
@@ -63,20 +63,20 @@ class OfferIT {
     @Test
     void one_click_buys_three_wines_of_which_one_is_cancelled_and_then_the_rest() {
         try (var notices = TestTopic.open(Topics.ORDER_QUEUES)) {
-            var event = merchant.opened(offerOf(red, white, sweet));
-            var order = shop.pay(ordered(event, shop.customer, red, white, sweet));
-            var report = shop.admin.get("/api/reports/sales?eventId=" + event).expect(200);
+            var sale = merchant.opened(offerOf(red, white, sweet));
+            var order = shop.pay(ordered(sale, shop.customer, red, white, sweet));
+            var report = shop.admin.get("/api/reports/sales?saleId=" + sale).expect(200);
             assertThat(report.at("/wines").findValuesAsString("productId"))
                     .containsExactlyInAnyOrder(red.toString(), white.toString(), sweet.toString());
-            var ofRed = ordered(event, shop.newCustomer(), red);
-            var request = "/api/events/" + event + "/allocation-requests/me";
+            var ofRed = ordered(sale, shop.newCustomer(), red);
+            var request = "/api/sales/" + sale + "/allocation-requests/me";
             shop.customer.put(request + "?productId=" + white, "{\"quantity\":3}").expect(200);
             assertThat(shop.customer.get(request + "?productId=" + white).number("quantity"))
                     .isEqualTo(3);
             assertThat(shop.customer.get(request).number("quantity")).isZero();
-            assertThat(each(merchant.view(event), "remaining")).containsExactly("6", "8", "8");
+            assertThat(each(merchant.view(sale), "remaining")).containsExactly("6", "8", "8");
 
-            var one = cancelledSale(event, "?productId=" + red, "Corked.");
+            var one = cancelledSale(sale, "?productId=" + red, "Corked.");
 
             assertThat(one.number("cancelled")).isEqualTo(2);
             assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(2 * PRICE);
@@ -84,22 +84,22 @@ class OfferIT {
             shop.admin.awaitStatus(order, "PREPARING");
             shop.admin.awaitStatus(ofRed, "CANCELLED");
             var end = TestClock.now().plusSeconds(9_000).truncatedTo(ChronoUnit.SECONDS);
-            var rest = merchant.endAt(event, end).expect(200);
+            var rest = merchant.endAt(sale, end).expect(200);
             assertThat(rest.time("endsAt")).isEqualTo(end);
             assertThat(rest.text("status")).isEqualTo("OPEN");
             assertThat(rest.has("cancellationMessage")).isFalse();
             assertThat(each(rest, "status")).containsExactly("CLOSED", "OPEN", "OPEN");
-            ordered(event, shop.newCustomer(), sweet);
+            ordered(sale, shop.newCustomer(), sweet);
 
-            var all = cancelledSale(event, "", "Flooded.");
+            var all = cancelledSale(sale, "", "Flooded.");
 
             assertThat(all.number("cancelled")).isEqualTo(3);
             assertThat(all.number("told")).isEqualTo(2);
-            assertThat(merchant.view(event).text("cancellationMessage")).isEqualTo("Flooded.");
+            assertThat(merchant.view(sale).text("cancellationMessage")).isEqualTo("Flooded.");
             assertThat(
                             notices.await(
                                     4,
-                                    it -> it instanceof SaleCancelled && it.saleId().equals(event)))
+                                    it -> it instanceof SaleCancelled && it.saleId().equals(sale)))
                     .extracting(SaleNotice::ticket)
                     .containsExactlyInAnyOrder(1L, 1L, 0L, 0L);
         }
@@ -108,12 +108,12 @@ class OfferIT {
     @Test
     void a_click_takes_what_is_left_and_waits_for_the_rest_and_the_log_proves_it(
             @TempDir Path directory, @Autowired List<Invariant> invariants) throws Exception {
-        var event = merchant.created(offerOf(red, white, sweet).perCustomer(10).withWaitlist());
-        merchant.change(event, "{\"minimumBottles\":3}").expect(200);
-        merchant.command(event, "open").expect(200);
+        var sale = merchant.created(offerOf(red, white, sweet).perCustomer(10).withWaitlist());
+        merchant.change(sale, "{\"minimumBottles\":3}").expect(200);
+        merchant.command(sale, "open").expect(200);
         await().until(() ->
-                each(merchant.view(event), "status").equals(List.of("OPEN", "OPEN", "OPEN")));
-        var path = "/api/events/" + event;
+                each(merchant.view(sale), "status").equals(List.of("OPEN", "OPEN", "OPEN")));
+        var path = "/api/sales/" + sale;
         var entries = path + "/entries";
         var customer = shop.customer;
         customer.post(entries, items(1, red, white)).assertProblem(409, "BELOW_MINIMUM");
@@ -156,12 +156,12 @@ class OfferIT {
                         assertThat(
                                         jdbc.sql(it.violations())
                                                 .param("all", false)
-                                                .param("ids", new String[] {event.toString()})
+                                                .param("ids", new String[] {sale.toString()})
                                                 .query()
                                                 .listOfRows())
                                 .isEmpty());
 
-        merchant.command(event, "close").expect(200);
+        merchant.command(sale, "close").expect(200);
         var log =
                 await().until(
                                 () -> shop.visitor.get(path + "/admissions"),
@@ -169,7 +169,7 @@ class OfferIT {
                         .content();
         var verifier =
                 new LogVerifier(
-                        directory, event, shop.visitor.get("/api/events/receipt-keys").content());
+                        directory, sale, shop.visitor.get("/api/sales/receipt-keys").content());
         assertThat(verifier.verify(log, first.text("receipt")))
                 .isEqualTo("4 admitted; the receipt is number 1\n");
         var otherWines = verifier.linked(log.replace("[0,10,10]", "[10,10]").lines().toList());
@@ -179,18 +179,18 @@ class OfferIT {
 
     @Test
     void a_change_that_one_wine_refuses_changes_none() {
-        var event = merchant.opened(offerOf(red, white));
-        ordered(event, shop.customer, white);
+        var sale = merchant.opened(offerOf(red, white));
+        ordered(sale, shop.customer, white);
 
-        merchant.change(event, items(1, red, white)).assertProblem(409, "UNITS_PROMISED");
-        merchant.change(event, items(10, red)).assertProblem(409, "WRONG_STATUS");
+        merchant.change(sale, items(1, red, white)).assertProblem(409, "UNITS_PROMISED");
+        merchant.change(sale, items(10, red)).assertProblem(409, "WRONG_STATUS");
 
-        assertThat(each(merchant.view(event), "remaining")).containsExactly("10", "8");
-        assertThat(each(merchant.change(event, items(12, red, white)), "quantity"))
+        assertThat(each(merchant.view(sale), "remaining")).containsExactly("10", "8");
+        assertThat(each(merchant.change(sale, items(12, red, white)), "quantity"))
                 .containsExactly("12", "12");
         var broken =
                 shop.admin.post(
-                        "/api/events/" + event + "/write-offs?productId=" + white,
+                        "/api/sales/" + sale + "/write-offs?productId=" + white,
                         "{\"quantity\":3,\"reason\":\"Dropped\"}");
         assertThat(each(broken, "remaining")).containsExactly("12", "7");
     }
@@ -198,29 +198,29 @@ class OfferIT {
     @Test
     void a_wine_that_lacks_bottles_joins_the_open_ones_when_it_has_them() {
         merchant.warehouse.has(red, 4);
-        var event = merchant.opened(offerOf(red, white));
-        assertThat(each(merchant.view(event), "status")).containsExactly("SCHEDULED", "OPEN");
-        ordered(event, shop.customer, white);
+        var sale = merchant.opened(offerOf(red, white));
+        assertThat(each(merchant.view(sale), "status")).containsExactly("SCHEDULED", "OPEN");
+        ordered(sale, shop.customer, white);
 
-        merchant.warehouse.receives(event, 6);
+        merchant.warehouse.receives(sale, 6);
 
-        await().until(() -> merchant.view(event).text("/items/0/status").equals("OPEN"));
-        ordered(event, shop.newCustomer(), red, white);
+        await().until(() -> merchant.view(sale).text("/items/0/status").equals("OPEN"));
+        ordered(sale, shop.newCustomer(), red, white);
     }
 
     @Test
     void planned_wines_can_be_replaced_and_a_removed_one_returns_its_units() {
-        var event = merchant.created(offerOf(red, white));
-        var removed = itemOf(event, white);
+        var sale = merchant.created(offerOf(red, white));
+        var removed = itemOf(sale, white);
         merchant.view(removed).expect(404);
         merchant.command(removed, "close").expect(404);
-        assertThat(shop.visitor.get("/api/events").content())
-                .contains(event.toString())
+        assertThat(shop.visitor.get("/api/sales").content())
+                .contains(sale.toString())
                 .doesNotContain(removed.toString());
-        assertThat(merchant.change(event, items(5, red, red)).invalidField()).isEqualTo("items");
+        assertThat(merchant.change(sale, items(5, red, red)).invalidField()).isEqualTo("items");
 
-        merchant.change(event, items(5, red, sweet)).expect(200);
-        var path = "/api/events/" + event + "?productId=";
+        merchant.change(sale, items(5, red, sweet)).expect(200);
+        var path = "/api/sales/" + sale + "?productId=";
         var changed = shop.admin.patch(path + sweet, "{\"quantity\":7,\"minimumBottles\":3}");
 
         assertThat(each(changed, "productId")).containsExactly(red.toString(), sweet.toString());
@@ -228,8 +228,8 @@ class OfferIT {
         assertThat(changed.number("minimumBottles")).isEqualTo(3);
         shop.admin.patch(path + white, "{\"quantity\":7}").expect(404);
         merchant.awaitStored(removed, "CLOSED");
-        merchant.delete(event).expect(204);
-        merchant.awaitStored(itemOf(event, sweet), "CLOSED");
+        merchant.delete(sale).expect(204);
+        merchant.awaitStored(itemOf(sale, sweet), "CLOSED");
     }
 
     @Test
@@ -260,9 +260,9 @@ class OfferIT {
     }
 
     /// Orders two bottles of each wine with one click, and lets the saga accept the order.
-    private OrderId ordered(SaleId event, Client customer, ProductId... wines) {
+    private OrderId ordered(SaleId sale, Client customer, ProductId... wines) {
         var order =
-                customer.post("/api/events/" + event + "/entries", items(2, wines))
+                customer.post("/api/sales/" + sale + "/entries", items(2, wines))
                         .expect(201)
                         .orderId();
         assertThat(shop.saga.await(order, OrderPlaced.class).lines())
@@ -277,8 +277,8 @@ class OfferIT {
         return order;
     }
 
-    private Answer cancelledSale(SaleId event, String query, String message) {
-        var path = "/api/events/" + event + "/cancellation" + query;
+    private Answer cancelledSale(SaleId sale, String query, String message) {
+        var path = "/api/sales/" + sale + "/cancellation" + query;
         shop.admin.post(path, "{\"message\":\"%s\"}".formatted(message)).expect(200);
         return awaitAsTimePasses()
                 .until(() -> shop.admin.get(path), it -> it.at("finished").asBoolean());
@@ -290,18 +290,18 @@ class OfferIT {
                 .collect(Collectors.joining(",", "{\"items\":[", "]}"));
     }
 
-    private static List<String> each(Answer event, String field) {
-        return event.expect(200)
+    private static List<String> each(Answer sale, String field) {
+        return sale.expect(200)
                 .at("items")
                 .valueStream()
                 .map(it -> it.path(field).asString())
                 .toList();
     }
 
-    private SaleId itemOf(SaleId event, ProductId wine) {
+    private SaleId itemOf(SaleId sale, ProductId wine) {
         return new SaleId(
                 jdbc.sql("select id from sale where offer_id = ? and product_id = ?")
-                        .params(event.value(), wine.value())
+                        .params(sale.value(), wine.value())
                         .query(UUID.class)
                         .single());
     }

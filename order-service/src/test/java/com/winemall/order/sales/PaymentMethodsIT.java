@@ -85,15 +85,15 @@ class PaymentMethodsIT {
     void the_order_of_a_release_has_the_methods_of_that_release() {
         offer(ONLINE, AT_PICKUP, TRANSFER).expect(200);
         try (var merchant = new Merchant(shop.admin, jdbc)) {
-            var event = merchant.opened(plan().quantity(1));
+            var sale = merchant.opened(plan().quantity(1));
             var order =
                     shop.customer
-                            .post("/api/events/" + event + "/entries", "{\"quantity\":1}")
+                            .post("/api/sales/" + sale + "/entries", "{\"quantity\":1}")
                             .expect(201)
                             .orderId();
 
             merchant.change(
-                            event,
+                            sale,
                             "{\"waysToPay\":[%s,%s]}".formatted(AT_PICKUP, TRANSFER_FOR_CLUB))
                     .expect(200);
 
@@ -103,7 +103,7 @@ class PaymentMethodsIT {
             shop.customer.pay(order, "tok_ok").assertProblem(409, "WAY_NOT_OFFERED");
             shop.newCustomer().get("/api/orders/" + order + "/ways-to-pay").expect(404);
 
-            merchant.change(event, "{\"waysToPay\":null}").expect(200);
+            merchant.change(sale, "{\"waysToPay\":null}").expect(200);
             assertThat(shop.get(order, "/ways-to-pay").at("ways")).hasSize(3);
         }
     }

@@ -130,10 +130,10 @@ class ReleaseSaleIT {
     @Test
     void a_crowd_gets_all_units_once() {
 
-        var event = merchant.opened(plan().quantity(100));
+        var sale = merchant.opened(plan().quantity(100));
         var crowd = Stream.generate(this::newGuest).limit(400).toList();
 
-        var answers = rush(crowd, event, 2);
+        var answers = rush(crowd, sale, 2);
 
         var admitted = answers.stream().filter(answer -> answer.status() == 201).toList();
         assertThat(admitted.stream().map(answer -> answer.number("number")))
@@ -145,51 +145,51 @@ class ReleaseSaleIT {
                 .filteredOn(answer -> answer.status() != 201)
                 .extracting(Answer::code)
                 .isSubsetOf("SOLD_OUT", "ALREADY_ENTERED");
-        assertThat(awaitPlaced(100, event))
+        assertThat(awaitPlaced(100, sale))
                 .extracting(OrderPlaced::orderId)
                 .containsExactlyInAnyOrderElementsOf(
                         admitted.stream().map(Answer::orderId).toList());
-        assertThat(history(event, "ADMITTED").number("/page/totalElements")).isEqualTo(100);
-        await().until(() -> history(event, "SOLD_OUT").number("/page/totalElements") == 300);
-        assertThat(merchant.view(event).text("status")).isEqualTo("SOLD_OUT");
-        assertThat(merchant.view(event).number("remaining")).isZero();
-        var statistics = visitor.get("/api/events/" + event + "/statistics");
+        assertThat(history(sale, "ADMITTED").number("/page/totalElements")).isEqualTo(100);
+        await().until(() -> history(sale, "SOLD_OUT").number("/page/totalElements") == 300);
+        assertThat(merchant.view(sale).text("status")).isEqualTo("SOLD_OUT");
+        assertThat(merchant.view(sale).number("remaining")).isZero();
+        var statistics = visitor.get("/api/sales/" + sale + "/statistics");
         assertThat(statistics.number("requests")).isGreaterThanOrEqualTo(800);
         assertThat(statistics.number("admitted")).isEqualTo(100);
         assertThat(statistics.number("soldOut")).isPositive();
         assertThat(statistics.number("paid")).isZero();
         assertThat(statistics.number("/series/0/requests")).isPositive();
-        assertUnits(event, 100, 0, 100, 0, 0);
+        assertUnits(sale, 100, 0, 100, 0, 0);
         admitted.forEach(answer -> saga.cancel(answer.orderId(), CancelReason.STOCK_LOST));
-        await().until(() -> merchant.view(event).number("remaining") == 100);
-        assertUnits(event, 100, 100, 0, 0, 0);
+        await().until(() -> merchant.view(sale).number("remaining") == 100);
+        assertUnits(sale, 100, 100, 0, 0, 0);
     }
 
     @Test
-    void an_admitted_entry_is_an_order_of_the_event() {
+    void an_admitted_entry_is_an_order_of_the_sale() {
 
-        var event = merchant.opened(plan().quantity(3).perCustomer(2));
+        var sale = merchant.opened(plan().quantity(3).perCustomer(2));
         var guest = newGuest();
 
-        var entry = enter(event, guest, 2);
+        var entry = enter(sale, guest, 2);
 
         entry.expect(201);
         assertThat(entry.text("outcome")).isEqualTo("ADMITTED");
         assertThat(entry.number("number")).isEqualTo(1);
-        var placed = saga.await(OrderPlaced.class, it -> event.equals(it.saleId()));
+        var placed = saga.await(OrderPlaced.class, it -> sale.equals(it.saleId()));
         assertThat(placed.orderId()).isEqualTo(entry.orderId());
         assertThat(placed.customerId()).isEqualTo(guest.id());
         assertThat(placed.lines()).containsExactly(new OrderLine(wine, 2));
         assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.CANCEL);
         assertThat(placed.paymentWindow()).isEqualTo(Duration.ofMinutes(5));
         var order = guest.get(entry.orderId());
-        assertThat(order.text("eventId")).isEqualTo(event.toString());
+        assertThat(order.text("saleId")).isEqualTo(sale.toString());
         assertThat(order.text("status")).isEqualTo("PENDING");
-        var mine = me(event, guest);
+        var mine = me(sale, guest);
         assertThat(mine.orderId()).isEqualTo(entry.orderId());
         assertThat(mine.number("number")).isEqualTo(1);
         assertThat(mine.text("receipt")).isNotEmpty();
-        var history = history(event, "ADMITTED");
+        var history = history(sale, "ADMITTED");
         assertThat(history.text("/content/0/customerId")).isEqualTo(guest.id().toString());
         assertThat(history.text("/content/0/orderId")).isEqualTo(entry.text("orderId"));
         assertThat(history.number("/content/0/number")).isEqualTo(1);
@@ -197,52 +197,52 @@ class ReleaseSaleIT {
 
     @Test
     void the_same_request_gets_the_same_answer() {
-        var event = merchant.opened(plan().quantity(10).perCustomer(2));
+        var sale = merchant.opened(plan().quantity(10).perCustomer(2));
         var guest = newGuest();
 
-        var answers = atOnce(20, _ -> enter(event, guest.withKey("once")));
+        var answers = atOnce(20, _ -> enter(sale, guest.withKey("once")));
 
         assertThat(answers.stream().map(Answer::status).distinct()).containsExactly(201);
         assertThat(answers.stream().map(Answer::orderId).distinct()).hasSize(1);
         assertThat(answers.stream().map(answer -> answer.number("number")).distinct())
                 .containsExactly(1L);
-        assertThat(enter(event, guest.withKey("once"), 2).code())
+        assertThat(enter(sale, guest.withKey("once"), 2).code())
                 .isEqualTo("IDEMPOTENCY_KEY_REUSED");
-        var other = enter(event, guest.withKey("twice"));
+        var other = enter(sale, guest.withKey("twice"));
         assertThat(other.code()).isEqualTo("ALREADY_ENTERED");
         assertThat(other.text("orderId")).isEqualTo(answers.getFirst().text("orderId"));
-        assertThat(enter(event, guest.withKey("x".repeat(256))).code())
+        assertThat(enter(sale, guest.withKey("x".repeat(256))).code())
                 .isEqualTo("INVALID_REQUEST");
     }
 
     @Test
     void ineligible_customers_are_refused_and_counted() {
 
-        var event = merchant.opened(plan().quantity(10));
+        var sale = merchant.opened(plan().quantity(10));
         var account = newGuest();
         var guest =
                 account.withToken(
                         TestTokens.secondAccount(account.id(), TestClock.now().plusSeconds(60)));
-        enter(event, newGuest()).expect(201);
+        enter(sale, newGuest()).expect(201);
 
-        var answer = enter(event, guest);
+        var answer = enter(sale, guest);
 
         answer.assertProblem(403, "INELIGIBLE");
-        assertThat(statistic(event, "ineligible")).isEqualTo(1);
-        assertThat(statistic(event, "requests")).isEqualTo(2);
-        awaitHistory(event, account, "INELIGIBLE");
+        assertThat(statistic(sale, "ineligible")).isEqualTo(1);
+        assertThat(statistic(sale, "requests")).isEqualTo(2);
+        awaitHistory(sale, account, "INELIGIBLE");
     }
 
     @Test
-    void an_account_does_not_count_in_events_that_opened_before_its_period() {
-        var event = merchant.opened(plan().quantity(10));
+    void an_account_does_not_count_in_sales_that_opened_before_its_period() {
+        var sale = merchant.opened(plan().quantity(10));
         var now = TestClock.now();
         var guest = newGuest();
         var tooLate = guest.withToken(TestTokens.secondAccount(guest.id(), now.plusSeconds(60)));
         var inTime = guest.withToken(TestTokens.secondAccount(guest.id(), now.minusSeconds(3600)));
 
-        assertThat(enter(event, tooLate).code()).isEqualTo("INELIGIBLE");
-        enter(event, inTime).expect(201);
+        assertThat(enter(sale, tooLate).code()).isEqualTo("INELIGIBLE");
+        enter(sale, inTime).expect(201);
     }
 
     // Returned units.
@@ -250,75 +250,75 @@ class ReleaseSaleIT {
     @Test
     void a_returned_unit_goes_to_the_first_on_the_waitlist() {
 
-        var event = merchant.opened(plan().quantity(1).withWaitlist());
+        var sale = merchant.opened(plan().quantity(1).withWaitlist());
         var first = newGuest();
         var second = newGuest();
         var third = newGuest();
-        var entry = enter(event, first);
-        assertThat(enter(event, second).number("position")).isEqualTo(1);
-        assertThat(enter(event, third).number("position")).isEqualTo(2);
-        enter(event, second).expect(202);
-        assertThat(merchant.view(event).number("waiting")).isEqualTo(2);
+        var entry = enter(sale, first);
+        assertThat(enter(sale, second).number("position")).isEqualTo(1);
+        assertThat(enter(sale, third).number("position")).isEqualTo(2);
+        enter(sale, second).expect(202);
+        assertThat(merchant.view(sale).number("waiting")).isEqualTo(2);
         var page = page(second);
         var behind = page(third);
 
         saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
 
         var placed = saga.await(OrderPlaced.class, it -> it.customerId().equals(second.id()));
-        assertThat(placed.saleId()).isEqualTo(event);
+        assertThat(placed.saleId()).isEqualTo(sale);
         assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.BACKORDER);
         assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
-        page.awaitFrame("queue", event, "ADMITTED");
+        page.awaitFrame("queue", sale, "ADMITTED");
         page.close();
-        var position = behind.awaitFrame("queue", event, "WAITING").get("position");
+        var position = behind.awaitFrame("queue", sale, "WAITING").get("position");
         assertThat(position.asInt()).isEqualTo(1);
         behind.close();
-        var mine = me(event, second);
+        var mine = me(sale, second);
         assertThat(mine.text("outcome")).isEqualTo("ADMITTED");
         assertThat(mine.number("number")).isEqualTo(2);
         assertThat(mine.orderId()).isEqualTo(placed.orderId());
-        assertThat(me(event, third).number("position")).isEqualTo(1);
-        assertThat(me(event, first).code()).isEqualTo("ENTRY_NOT_FOUND");
-        awaitHistory(event, second, "WAITING");
-        awaitHistory(event, second, "ADMITTED");
+        assertThat(me(sale, third).number("position")).isEqualTo(1);
+        assertThat(me(sale, first).code()).isEqualTo("ENTRY_NOT_FOUND");
+        awaitHistory(sale, second, "WAITING");
+        awaitHistory(sale, second, "ADMITTED");
         saga.cancel(placed.orderId(), CancelReason.CUSTOMER_REQUEST);
-        awaitAdmission(event, third);
-        assertUnits(event, 1, 0, 1, 0, 0);
+        awaitAdmission(sale, third);
+        assertUnits(sale, 1, 0, 1, 0, 0);
     }
 
     @Test
     void a_unit_that_was_sold_at_the_counter_does_not_go_to_the_waitlist() {
-        var event = merchant.opened(plan().quantity(2).withWaitlist());
-        var older = enter(event, newGuest());
-        var newer = enter(event, newGuest());
+        var sale = merchant.opened(plan().quantity(2).withWaitlist());
+        var older = enter(sale, newGuest());
+        var newer = enter(sale, newGuest());
         var next = newGuest();
-        enter(event, next).expect(202);
-        enter(event, newGuest()).expect(202);
+        enter(sale, next).expect(202);
+        enter(sale, newGuest()).expect(202);
 
         open(Topics.ORDER_REPLIES)
-                .send(new AllotmentTaken(new CommandId(event + "/taken/1"), event, 1));
-        await().until(() -> merchant.view(event).number("quantity") == 1);
+                .send(new AllotmentTaken(new CommandId(sale + "/taken/1"), sale, 1));
+        await().until(() -> merchant.view(sale).number("quantity") == 1);
         saga.cancel(newer.orderId(), CancelReason.SOLD_AT_COUNTER);
         saga.cancel(older.orderId(), CancelReason.STOCK_LOST);
 
         saga.await(OrderPlaced.class, it -> it.customerId().equals(next.id()));
         await().untilAsserted(() ->
-                assertThat(shop.admin.get("/api/events/" + event + "/audit").number("drift"))
+                assertThat(shop.admin.get("/api/sales/" + sale + "/audit").number("drift"))
                         .isZero());
-        assertThat(merchant.view(event).number("waiting")).isEqualTo(1);
-        assertThat(merchant.view(event).number("remaining")).isZero();
+        assertThat(merchant.view(sale).number("waiting")).isEqualTo(1);
+        assertThat(merchant.view(sale).number("remaining")).isZero();
     }
 
     @Test
-    void an_event_has_its_own_time_to_pay_for_customers_from_its_waitlist() {
-        var event = merchant.opened(plan().quantity(1).withWaitlist());
+    void a_sale_has_its_own_time_to_pay_for_customers_from_its_waitlist() {
+        var sale = merchant.opened(plan().quantity(1).withWaitlist());
         var first = newGuest();
         var second = newGuest();
-        assertThat(merchant.view(event).text("paymentWindow")).isEqualTo("PT24H");
-        assertThat(merchant.change(event, "{\"paymentWindow\":\"PT90M\"}").text("paymentWindow"))
+        assertThat(merchant.view(sale).text("paymentWindow")).isEqualTo("PT24H");
+        assertThat(merchant.change(sale, "{\"paymentWindow\":\"PT90M\"}").text("paymentWindow"))
                 .isEqualTo("PT1H30M");
-        var entry = enter(event, first);
-        enter(event, second);
+        var entry = enter(sale, first);
+        enter(sale, second);
 
         saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
 
@@ -328,7 +328,7 @@ class ReleaseSaleIT {
                 saga.await(OrderPlaced.class, it -> it.customerId().equals(second.id())).orderId();
         TestClock.RUNNING.advance(OrderTimes.STANDARD.outcomeTimeout());
         saga.await(2, order, OrderPlaced.class);
-        assertThat(placedOf(event))
+        assertThat(placedOf(sale))
                 .extracting(OrderPlaced::customerId, OrderPlaced::paymentWindow, OrderPlaced::zone)
                 .containsExactlyInAnyOrder(
                         tuple(first.id(), Duration.ofMinutes(5), "Asia/Seoul"),
@@ -337,107 +337,107 @@ class ReleaseSaleIT {
 
     @Test
     void a_customer_leaves_the_waitlist_and_the_others_move_up() {
-        var event = merchant.opened(plan().quantity(1).withWaitlist());
+        var sale = merchant.opened(plan().quantity(1).withWaitlist());
         var admitted = newGuest();
         var second = newGuest();
         var third = newGuest();
-        enter(event, admitted);
-        enter(event, second);
-        enter(event, third);
+        enter(sale, admitted);
+        enter(sale, second);
+        enter(sale, third);
         var otherTab = page(second);
 
-        var left = leave(event, second);
+        var left = leave(sale, second);
 
         left.expect(204);
-        otherTab.awaitFrame("queue", event, "LEFT");
+        otherTab.awaitFrame("queue", sale, "LEFT");
         otherTab.close();
-        assertThat(me(event, second).code()).isEqualTo("ENTRY_NOT_FOUND");
-        assertThat(me(event, third).number("position")).isEqualTo(1);
-        assertThat(merchant.view(event).number("waiting")).isEqualTo(1);
+        assertThat(me(sale, second).code()).isEqualTo("ENTRY_NOT_FOUND");
+        assertThat(me(sale, third).number("position")).isEqualTo(1);
+        assertThat(merchant.view(sale).number("waiting")).isEqualTo(1);
         for (var guest : List.of(second, admitted, newGuest())) {
-            leave(event, guest).assertProblem(404, "NOT_IN_QUEUE");
+            leave(sale, guest).assertProblem(404, "NOT_IN_QUEUE");
         }
         assertThat(leave(new SaleId(UUID.randomUUID()), second).code())
-                .isEqualTo("EVENT_NOT_FOUND");
-        assertThat(enter(event, second).number("position")).isEqualTo(2);
-        assertUnits(event, 1, 0, 1, 0, 0);
+                .isEqualTo("SALE_NOT_FOUND");
+        assertThat(enter(sale, second).number("position")).isEqualTo(2);
+        assertUnits(sale, 1, 0, 1, 0, 0);
     }
 
     @Test
     void a_deleted_account_loses_its_place_on_the_waitlist_and_the_others_move_up() {
-        var event = merchant.opened(plan().quantity(1).withWaitlist());
+        var sale = merchant.opened(plan().quantity(1).withWaitlist());
         var admitted = newGuest();
         var gone = newGuest();
         var next = newGuest();
-        var entry = enter(event, admitted);
-        enter(event, gone);
-        enter(event, next);
+        var entry = enter(sale, admitted);
+        enter(sale, gone);
+        enter(sale, next);
 
         var members = open(Topics.USER_EVENTS);
         var left = new CustomerLeft(gone.id(), 2, TestClock.now());
         members.send(left);
         members.send(left);
-        await().untilAsserted(() -> assertThat(me(event, next).number("position")).isEqualTo(1));
+        await().untilAsserted(() -> assertThat(me(sale, next).number("position")).isEqualTo(1));
         saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
 
-        awaitAdmission(event, next);
-        assertThat(me(event, gone).code()).isEqualTo("ENTRY_NOT_FOUND");
-        assertUnits(event, 1, 0, 1, 0, 0);
+        awaitAdmission(sale, next);
+        assertThat(me(sale, gone).code()).isEqualTo("ENTRY_NOT_FOUND");
+        assertUnits(sale, 1, 0, 1, 0, 0);
     }
 
     @Test
     void without_a_waitlist_a_returned_unit_is_for_the_next_customer() {
-        var event = merchant.opened(plan().quantity(1));
+        var sale = merchant.opened(plan().quantity(1));
         var first = newGuest();
-        var entry = enter(event, first);
-        assertThat(enter(event, newGuest()).code()).isEqualTo("SOLD_OUT");
+        var entry = enter(sale, first);
+        assertThat(enter(sale, newGuest()).code()).isEqualTo("SOLD_OUT");
 
         toPay(entry.orderId(), first);
         TestClock.RUNNING.advance(WINDOW);
         first.awaitStatus(entry.orderId(), "TIMEOUT");
-        assertThat(enter(event, newGuest()).code()).isEqualTo("SOLD_OUT");
+        assertThat(enter(sale, newGuest()).code()).isEqualTo("SOLD_OUT");
         saga.cancel(entry.orderId(), CancelReason.PAYMENT_TIMEOUT);
 
-        await().until(() -> merchant.view(event).number("remaining") == 1);
-        assertThat(merchant.view(event).text("status")).isEqualTo("OPEN");
-        var again = enter(event, first);
+        await().until(() -> merchant.view(sale).number("remaining") == 1);
+        assertThat(merchant.view(sale).text("status")).isEqualTo("OPEN");
+        var again = enter(sale, first);
         again.expect(201);
         assertThat(again.number("number")).isEqualTo(2);
         assertThat(again.orderId()).isNotEqualTo(entry.orderId());
-        assertThat(statistic(event, "timedOut")).isEqualTo(1);
+        assertThat(statistic(sale, "timedOut")).isEqualTo(1);
     }
 
     @Test
     void paid_units_count_for_the_limit_until_they_are_refunded() {
-        var event = merchant.opened(plan().quantity(5).perCustomer(2));
+        var sale = merchant.opened(plan().quantity(5).perCustomer(2));
         var guest = newGuest();
-        var entry = enter(event, guest);
+        var entry = enter(sale, guest);
         shop.pay(toPay(entry.orderId(), guest), guest);
 
-        assertUnits(event, 5, 4, 0, 1, 0);
-        assertThat(statistic(event, "paid")).isEqualTo(1);
-        var second = enter(event, guest);
+        assertUnits(sale, 5, 4, 0, 1, 0);
+        assertThat(statistic(sale, "paid")).isEqualTo(1);
+        var second = enter(sale, guest);
         second.expect(201);
         shop.pay(toPay(second.orderId(), guest), guest);
-        assertThat(enter(event, guest).code()).isEqualTo("ALREADY_ENTERED");
+        assertThat(enter(sale, guest).code()).isEqualTo("ALREADY_ENTERED");
         guest.post(entry.orderId(), "cancellation");
-        assertThat(enter(event, guest).code()).isEqualTo("ALREADY_ENTERED");
+        assertThat(enter(sale, guest).code()).isEqualTo("ALREADY_ENTERED");
         saga.cancel(entry.orderId(), CancelReason.CUSTOMER_REQUEST);
-        await().until(() -> merchant.view(event).number("remaining") == 4);
-        enter(event, guest).expect(201);
-        assertUnits(event, 5, 3, 1, 1, 0);
-        assertThat(statistic(event, "cancelled")).isEqualTo(1);
+        await().until(() -> merchant.view(sale).number("remaining") == 4);
+        enter(sale, guest).expect(201);
+        assertUnits(sale, 5, 3, 1, 1, 0);
+        assertThat(statistic(sale, "cancelled")).isEqualTo(1);
     }
 
     // The waiting room.
 
     @Test
     void arrivals_above_the_rate_get_a_ticket_of_the_waiting_room() {
-        var event = openedInRedis(plan().quantity(10).arrivalsPerSecond(1));
+        var sale = openedInRedis(plan().quantity(10).arrivalsPerSecond(1));
         var guests = Stream.generate(this::newGuest).limit(6).toList();
 
         // A batch arrives within one moment, and its last customer has to wait for five seconds.
-        var replies = batch(guests.stream().map(it -> batched(event, it.token())).toList());
+        var replies = batch(guests.stream().map(it -> batched(sale, it.token())).toList());
 
         assertThat(replies)
                 .extracting(it -> it.at("/response/status").asInt())
@@ -449,68 +449,68 @@ class ReleaseSaleIT {
         var guest = guests.getLast();
         var ticket =
                 JSON.readTree(replies.at("/5/response/body").asString()).path("ticket").asString();
-        assertThat(me(event, guest).text("ticket")).isEqualTo(ticket);
-        var queued = enter(event, guest.with("Queue-Ticket", ticket)).expect(202);
+        assertThat(me(sale, guest).text("ticket")).isEqualTo(ticket);
+        var queued = enter(sale, guest.with("Queue-Ticket", ticket)).expect(202);
         assertThat(queued.text("outcome")).isEqualTo("QUEUED");
         assertThat(queued.header("Retry-After")).isEqualTo(queued.text("retryAfter"));
-        assertThat(enter(event, newGuest().with("Queue-Ticket", ticket)).code())
+        assertThat(enter(sale, newGuest().with("Queue-Ticket", ticket)).code())
                 .isEqualTo("INVALID_TICKET");
-        assertThat(enter(event, guest.with("Queue-Ticket", "forged")).code())
+        assertThat(enter(sale, guest.with("Queue-Ticket", "forged")).code())
                 .isEqualTo("INVALID_TICKET");
         awaitAsTimePasses()
-                .until(() -> enter(event, guest.with("Queue-Ticket", ticket)).status() == 201);
-        assertThat(statistic(event, "queued")).isEqualTo(5);
+                .until(() -> enter(sale, guest.with("Queue-Ticket", ticket)).status() == 201);
+        assertThat(statistic(sale, "queued")).isEqualTo(5);
     }
 
     // Opening and closing.
 
     @Test
-    void an_event_contains_the_servers_time_for_countdowns() {
+    void a_sale_contains_the_servers_time_for_countdowns() {
         var scheduled = merchant.created(plan());
         var open = merchant.opened(plan());
         var before = TestClock.now().minusMillis(1);
 
-        for (var event : List.of(scheduled, open)) {
-            assertThat(merchant.view(event).time("now")).isBetween(before, TestClock.now());
+        for (var sale : List.of(scheduled, open)) {
+            assertThat(merchant.view(sale).time("now")).isBetween(before, TestClock.now());
         }
     }
 
     @Test
-    void an_event_opens_at_its_start() {
+    void a_sale_opens_at_its_start() {
         var startsAt = TestClock.now().plusSeconds(60).truncatedTo(ChronoUnit.MICROS);
-        var event = merchant.created(plan().quantity(5).startsAt(startsAt));
-        assertThat(merchant.view(event).text("status")).isEqualTo("SCHEDULED");
-        assertThat(merchant.view(event).number("remaining")).isEqualTo(5);
+        var sale = merchant.created(plan().quantity(5).startsAt(startsAt));
+        assertThat(merchant.view(sale).text("status")).isEqualTo("SCHEDULED");
+        assertThat(merchant.view(sale).number("remaining")).isEqualTo(5);
         TestClock.RUNNING.advanceTo(startsAt.minus(SaleTimes.ALLOTMENT_LEAD));
-        await().until(() -> !warehouse.allotments(event).isEmpty() && hasPool(event));
+        await().until(() -> !warehouse.allotments(sale).isEmpty() && hasPool(sale));
 
         assertThat(TestClock.now()).isBefore(startsAt);
-        var early = enter(event, newGuest());
-        assertThat(early.code()).isEqualTo("EVENT_NOT_OPEN");
-        assertThat(merchant.view(event).text("status")).isEqualTo("SCHEDULED");
+        var early = enter(sale, newGuest());
+        assertThat(early.code()).isEqualTo("SALE_NOT_OPEN");
+        assertThat(merchant.view(sale).text("status")).isEqualTo("SCHEDULED");
         var clicks =
                 inBackground(() ->
                         await().pollInterval(Duration.ofMillis(5))
-                                .until(() -> enter(event, newGuest()), it -> it.status() == 201));
+                                .until(() -> enter(sale, newGuest()), it -> it.status() == 201));
         TestClock.RUNNING.advanceTo(startsAt.minus(Lottery.WINDOW_MIN));
         clicks.join();
-        assertThat(firstArrival(event)).as("of a click just before it").isEqualTo(startsAt);
-        assertThat(merchant.view(event).text("status")).isEqualTo("OPEN");
+        assertThat(firstArrival(sale)).as("of a click just before it").isEqualTo(startsAt);
+        assertThat(merchant.view(sale).text("status")).isEqualTo("OPEN");
     }
 
     @Test
     void a_batch_of_entries_gets_the_answers_of_single_ones_or_is_told_to_come_alone() {
-        var event = openedInRedis(plan().quantity(1));
+        var sale = openedInRedis(plan().quantity(1));
         var unknown = new SaleId(UUID.randomUUID());
         var first = newGuest();
 
         var replies =
                 batch(
                         List.of(
-                                batched(event, "no token"),
-                                batched(event, first.token()),
+                                batched(sale, "no token"),
+                                batched(sale, first.token()),
                                 batched(unknown, first.token()),
-                                batched(event, newGuest().token())));
+                                batched(sale, newGuest().token())));
 
         assertThat(replies.at("/0/response/status").asInt()).isEqualTo(401);
         assertThat(replies.at("/2/response/status").asInt()).isEqualTo(404);
@@ -518,15 +518,15 @@ class ReleaseSaleIT {
         assertThat(replies.at("/1/response/status").asInt()).isEqualTo(201);
         assertThat(replies.at("/1/response/headers/Location").asString())
                 .isEqualTo("/api/orders/" + admitted.path("orderId").asString());
-        assertThat(admitted.path("orderId")).isEqualTo(me(event, first).at("orderId"));
+        assertThat(admitted.path("orderId")).isEqualTo(me(sale, first).at("orderId"));
         assertThat(replies.at("/3/response/status").asInt()).isEqualTo(409);
         assertThat(JSON.readTree(replies.at("/3/response/body").asString()))
-                .isEqualTo(enter(event, newGuest()).body());
+                .isEqualTo(enter(sale, newGuest()).body());
     }
 
     @Test
     void an_invalid_entry_of_a_batch_fails_alone_and_names_its_field() {
-        var event = openedInRedis(plan().quantity(1));
+        var sale = openedInRedis(plan().quantity(1));
         var entries =
                 Stream.of(
                                 Map.of("body", "{\"quantity\":0}"),
@@ -537,7 +537,7 @@ class ReleaseSaleIT {
                                 Map.of("body", "{\"quantity\":1}"))
                         .map(change -> {
                             Map<String, Object> entry =
-                                    new HashMap<>(batched(event, newGuest().token()));
+                                    new HashMap<>(batched(sale, newGuest().token()));
                             entry.putAll(change);
                             entry.computeIfPresent(
                                     "body",
@@ -564,18 +564,18 @@ class ReleaseSaleIT {
 
     @Test
     void in_the_holidays_a_batch_admits_no_entry() {
-        var event = merchant.opened(plan().quantity(1));
+        var sale = merchant.opened(plan().quantity(1));
         var holiday =
                 "{\"until\":\"%s\",\"message\":{\"ko\":\"휴무\",\"en\":\"Away\"}}"
                         .formatted(TestClock.now().plusSeconds(60));
         admin.put("/api/closure", holiday).expect(200);
         try {
             assertThat(
-                            batch(List.of(batched(event, newGuest().token())))
+                            batch(List.of(batched(sale, newGuest().token())))
                                     .at("/0/response/body")
                                     .asString())
                     .contains("SHOP_CLOSED");
-            assertThat(enter(event, newGuest()).code()).isEqualTo("SHOP_CLOSED");
+            assertThat(enter(sale, newGuest()).code()).isEqualTo("SHOP_CLOSED");
         } finally {
             admin.delete("/api/closure");
         }
@@ -583,26 +583,26 @@ class ReleaseSaleIT {
 
     @Test
     void the_sagas_of_a_crowd_start_when_it_has_its_answers() {
-        var event = openedInRedis(plan().quantity(20));
-        var crowd = Stream.generate(() -> batched(event, newGuest().token())).limit(20).toList();
+        var sale = openedInRedis(plan().quantity(20));
+        var crowd = Stream.generate(() -> batched(sale, newGuest().token())).limit(20).toList();
 
         assertThat(batch(crowd))
                 .allSatisfy(it -> assertThat(it.at("/response/status").asInt()).isEqualTo(201));
 
-        assertThat(awaitPlaced(20, event)).hasSize(20);
+        assertThat(awaitPlaced(20, sale)).hasSize(20);
     }
 
     @Test
     void a_refusal_is_sent_before_the_commit_of_its_batch_and_an_admission_after_it(
             @Autowired TransactionOperations transaction) {
-        var event = openedInRedis(plan().quantity(1));
-        var entries = Stream.generate(() -> batched(event, newGuest().token())).limit(2).toList();
+        var sale = openedInRedis(plan().quantity(1));
+        var entries = Stream.generate(() -> batched(sale, newGuest().token())).limit(2).toList();
         var body = JSON.writeValueAsString(Map.of("entries", entries, "backlog", List.of()));
 
         var afterCommit =
                 transaction.execute(_ -> {
                     jdbc.sql("select 1 from pool where pool_id = ? for update")
-                            .param(event.value())
+                            .param(sale.value())
                             .query()
                             .singleRow();
                     var lines = visitor.asService().postForLines("/batches/entries", body);
@@ -616,12 +616,12 @@ class ReleaseSaleIT {
         assertThat(JSON.readTree(afterCommit.next()).get("replies"))
                 .extracting(it -> it.at("/response/status").asInt())
                 .containsExactly(201);
-        assertThat(awaitPlaced(1, event)).hasSize(1);
+        assertThat(awaitPlaced(1, sale)).hasSize(1);
     }
 
     @Test
     void an_entry_that_throws_fails_alone() {
-        var event = openedInRedis(plan().quantity(5));
+        var sale = openedInRedis(plan().quantity(5));
         var unlucky = newGuest();
         jdbc.sql(
                         "alter table customer_order add constraint unlucky check (customer_id <> '%s')"
@@ -631,7 +631,7 @@ class ReleaseSaleIT {
             var replies =
                     batch(
                             Stream.of(newGuest(), unlucky, newGuest())
-                                    .map(guest -> batched(event, guest.token()))
+                                    .map(guest -> batched(sale, guest.token()))
                                     .toList());
 
             assertThat(replies)
@@ -640,13 +640,13 @@ class ReleaseSaleIT {
         } finally {
             jdbc.sql("alter table customer_order drop constraint unlucky").update();
         }
-        assertThat(awaitPlaced(3, event)).as("the entry is stored once it can be").hasSize(3);
-        awaitHistory(event, unlucky, "ADMITTED");
+        assertThat(awaitPlaced(3, sale)).as("the entry is stored once it can be").hasSize(3);
+        awaitHistory(sale, unlucky, "ADMITTED");
     }
 
     @Test
     void the_backlog_of_a_sold_out_release_is_refused_and_recorded_except_for_its_winner() {
-        var event = openedInRedis(plan().quantity(1));
+        var sale = openedInRedis(plan().quantity(1));
         var winner = newGuest();
         var backlog =
                 new ArrayList<>(
@@ -655,12 +655,12 @@ class ReleaseSaleIT {
                                 .toList());
         backlog.set(4_321, queued(winner.id().value(), "again"));
 
-        var refused = refusedBehind(event, winner, newGuest(), backlog);
+        var refused = refusedBehind(sale, winner, newGuest(), backlog);
 
         assertThat(refused.cardinality()).isEqualTo(5_999);
         assertThat(refused.nextClearBit(0)).isEqualTo(4_321);
-        assertThat(statistic(event, "soldOut")).isEqualTo(6_000);
-        await().until(() -> history(event, "SOLD_OUT").number("/page/totalElements") == 6_000);
+        assertThat(statistic(sale, "soldOut")).isEqualTo(6_000);
+        await().until(() -> history(sale, "SOLD_OUT").number("/page/totalElements") == 6_000);
     }
 
     @Test
@@ -681,8 +681,8 @@ class ReleaseSaleIT {
     }
 
     private BitSet refusedBehind(
-            SaleId event, Client first, Client second, List<List<Object>> backlog) {
-        var entries = List.of(batched(event, first.token()), batched(event, second.token()));
+            SaleId sale, Client first, Client second, List<List<Object>> backlog) {
+        var entries = List.of(batched(sale, first.token()), batched(sale, second.token()));
         var response = sendBatch(entries, backlog);
         var lastReply = response.at("/replies/1/response/body").asString();
         assertThat(response.get("soldOut").asBoolean())
@@ -693,9 +693,9 @@ class ReleaseSaleIT {
 
     /// A batch does not wait for a pool that Redis is still building, as a single request does.
     private SaleId openedInRedis(SalePlanJson plan) {
-        var event = merchant.opened(plan);
-        await().until(() -> scripts.read(event.value()).state(), "OPEN"::equals);
-        return event;
+        var sale = merchant.opened(plan);
+        await().until(() -> scripts.read(sale.value()).state(), "OPEN"::equals);
+        return sale;
     }
 
     private JsonNode batch(List<Map<String, Object>> entries) {
@@ -719,165 +719,165 @@ class ReleaseSaleIT {
         return response;
     }
 
-    private static Map<String, Object> batched(SaleId event, String token) {
-        return Map.of("poolId", event.toString(), "token", token);
+    private static Map<String, Object> batched(SaleId sale, String token) {
+        return Map.of("poolId", sale.toString(), "token", token);
     }
 
     @Test
     void a_warm_up_places_orders_and_leaves_nothing_of_them(
             @Autowired EntryWarmUpJob warmUp, @Autowired SaleRepository sales) {
-        var event = merchant.created(plan().quantity(1).startsAt(TestClock.now().plusSeconds(600)));
+        var sale = merchant.created(plan().quantity(1).startsAt(TestClock.now().plusSeconds(600)));
         var nextNumber = jdbc.sql("select nextval('customer_order_number')").query(Long.class);
         long before = nextNumber.single();
 
-        warmUp.run(sales.findOffer(event).orElseThrow().first());
+        warmUp.run(sales.findOffer(sale).orElseThrow().first());
 
         assertThat(nextNumber.single()).isGreaterThan(before + 10);
-        assertThat(sales.recordsOf(event).hasCustomers()).isFalse();
-        merchant.command(event, "open").expect(200);
-        assertThat(enter(event, newGuest()).number("number")).isEqualTo(1);
-        assertThat(enter(event, newGuest()).code()).isEqualTo("SOLD_OUT");
-        assertThat(awaitPlaced(1, event)).hasSize(1);
+        assertThat(sales.recordsOf(sale).hasCustomers()).isFalse();
+        merchant.command(sale, "open").expect(200);
+        assertThat(enter(sale, newGuest()).number("number")).isEqualTo(1);
+        assertThat(enter(sale, newGuest()).code()).isEqualTo("SOLD_OUT");
+        assertThat(awaitPlaced(1, sale)).hasSize(1);
     }
 
     @Test
-    void an_operator_can_open_an_event_early() {
-        var event = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
-        assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_NOT_OPEN");
+    void an_operator_can_open_a_sale_early() {
+        var sale = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
+        assertThat(enter(sale, newGuest()).code()).isEqualTo("SALE_NOT_OPEN");
 
-        var opened = merchant.command(event, "open");
+        var opened = merchant.command(sale, "open");
 
         opened.expect(200);
         assertThat(opened.text("status")).isEqualTo("OPEN");
         assertThat(opened.number("price")).isEqualTo(PRICE);
-        enter(event, newGuest()).expect(201);
-        merchant.command(event, "open").expect(200);
-        assertThat(warehouse.allotments(event)).hasSize(1);
+        enter(sale, newGuest()).expect(201);
+        merchant.command(sale, "open").expect(200);
+        assertThat(warehouse.allotments(sale)).hasSize(1);
     }
 
     @Test
-    void an_event_without_enough_stock_stays_scheduled_with_the_reason() {
+    void a_sale_without_enough_stock_stays_scheduled_with_the_reason() {
         warehouse.has(wine, 4);
-        var event = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
+        var sale = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
 
-        var refused = merchant.command(event, "open");
+        var refused = merchant.command(sale, "open");
 
         refused.assertProblem(409, "NOT_ENOUGH_STOCK");
         assertThat(refused.number("available")).isEqualTo(4);
-        assertThat(merchant.view(event).text("status")).isEqualTo("SCHEDULED");
-        assertThat(merchant.view(event).text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
-        assertThat(merchant.view(event).number("available")).isEqualTo(4);
+        assertThat(merchant.view(sale).text("status")).isEqualTo("SCHEDULED");
+        assertThat(merchant.view(sale).text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
+        assertThat(merchant.view(sale).number("available")).isEqualTo(4);
         warehouse.has(wine, 5);
-        merchant.command(event, "open").expect(200);
-        assertThat(merchant.view(event).has("reason")).isFalse();
+        merchant.command(sale, "open").expect(200);
+        assertThat(merchant.view(sale).has("reason")).isFalse();
     }
 
     @Test
-    void a_planned_event_asks_for_its_units_at_once_and_says_how_many_are_missing() {
+    void a_planned_sale_asks_for_its_units_at_once_and_says_how_many_are_missing() {
         warehouse.has(wine, 4);
 
-        var answer = admin.post("/api/events", plan().product(wine).quantity(10).json());
+        var answer = admin.post("/api/sales", plan().product(wine).quantity(10).json());
 
-        var event = new SaleId(UUID.fromString(answer.text("id")));
+        var sale = new SaleId(UUID.fromString(answer.text("id")));
         assertThat(answer.number("missing")).isEqualTo(6);
         assertThat(answer.text("reason")).isEqualTo("NOT_ENOUGH_STOCK");
-        warehouse.receives(event, 6);
-        await().until(() -> !merchant.view(event).has("missing"));
-        assertThat(merchant.change(event, "{\"quantity\":12}").number("missing")).isEqualTo(2);
-        assertThat(warehouse.earmarks(event))
+        warehouse.receives(sale, 6);
+        await().until(() -> !merchant.view(sale).has("missing"));
+        assertThat(merchant.change(sale, "{\"quantity\":12}").number("missing")).isEqualTo(2);
+        assertThat(warehouse.earmarks(sale))
                 .extracting(EarmarkStock::version, EarmarkStock::quantity)
                 .containsExactly(tuple(1, 10), tuple(2, 12));
-        assertThat(admin.get("/audit/sales?ids=" + event).body().toString())
-                .contains(event.toString());
+        assertThat(admin.get("/audit/sales?ids=" + sale).body().toString())
+                .contains(sale.toString());
         assertThat(admin.get("/audit/changes?since=2999-01-01T00:00:00Z").body().toString())
                 .as("a sale that is not over always counts as changed")
-                .contains(event.toString());
-        merchant.command(event, "close");
-        merchant.awaitStored(event, "CLOSED");
-        assertThat(warehouse.isReturned(event)).isTrue();
+                .contains(sale.toString());
+        merchant.command(sale, "close");
+        merchant.awaitStored(sale, "CLOSED");
+        assertThat(warehouse.isReturned(sale)).isTrue();
     }
 
     @Test
     void an_earmark_is_repeated_in_case_the_news_of_more_units_is_lost() {
         warehouse.has(wine, 4);
-        var event =
+        var sale =
                 merchant.created(plan().quantity(10).startsAt(TestClock.now().plusSeconds(600)));
-        await().until(() -> merchant.view(event).has("missing"));
+        await().until(() -> merchant.view(sale).has("missing"));
 
         warehouse.has(wine, 10);
         TestClock.RUNNING.advance(SaleTimes.ALLOTMENT_RETRY_DELAY);
 
-        await().until(() -> !merchant.view(event).has("missing"));
-        assertThat(merchant.storedStatus(event)).isEqualTo("SCHEDULED");
+        await().until(() -> !merchant.view(sale).has("missing"));
+        assertThat(merchant.storedStatus(sale)).isEqualTo("SCHEDULED");
     }
 
     @Test
-    void an_event_without_enough_stock_at_its_start_retries() {
+    void a_sale_without_enough_stock_at_its_start_retries() {
         warehouse.has(wine, 0);
-        var event = merchant.created(plan().quantity(5).startsAt(TestClock.now()));
-        await().until(() -> merchant.view(event).has("reason"));
+        var sale = merchant.created(plan().quantity(5).startsAt(TestClock.now()));
+        await().until(() -> merchant.view(sale).has("reason"));
 
         warehouse.has(wine, 5);
 
         awaitAsTimePasses(SaleTimes.ALLOTMENT_RETRY_DELAY)
-                .until(() -> merchant.view(event).text("status"), "OPEN"::equals);
+                .until(() -> merchant.view(sale).text("status"), "OPEN"::equals);
     }
 
     @Test
     void while_product_service_is_down_opening_answers_503_and_works_later(
             @Autowired ShortenedTimeouts timeouts) {
-        var event = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
+        var sale = merchant.created(plan().quantity(5).startsAt(TestClock.now().plusSeconds(600)));
         warehouse.silent(true);
         timeouts.shorten();
 
-        var unanswered = merchant.command(event, "open");
+        var unanswered = merchant.command(sale, "open");
 
         unanswered.expect(503);
         assertThat(unanswered.header("Retry-After")).isNotEmpty();
         warehouse.silent(false);
-        merchant.awaitStatus(event, "OPEN");
-        assertThat(warehouse.allotments(event).stream().distinct()).hasSize(1);
+        merchant.awaitStatus(sale, "OPEN");
+        assertThat(warehouse.allotments(sale).stream().distinct()).hasSize(1);
     }
 
     @Test
-    void a_closed_event_keeps_its_units_until_no_order_needs_them() {
+    void a_closed_sale_keeps_its_units_until_no_order_needs_them() {
         var queues = open(Topics.ORDER_QUEUES);
-        var event = merchant.opened(plan().quantity(2).withWaitlist());
+        var sale = merchant.opened(plan().quantity(2).withWaitlist());
         var guest = newGuest();
         var late = newGuest();
-        var entry = enter(event, guest.withKey("lost answer"));
-        enter(event, newGuest()).expect(201);
-        enter(event, late).expect(202);
-        assertThat(visitor.get("/api/events/" + event + "/admissions").code())
+        var entry = enter(sale, guest.withKey("lost answer"));
+        enter(sale, newGuest()).expect(201);
+        enter(sale, late).expect(202);
+        assertThat(visitor.get("/api/sales/" + sale + "/admissions").code())
                 .isEqualTo("WRONG_STATUS");
 
-        var closed = merchant.command(event, "close");
+        var closed = merchant.command(sale, "close");
 
         assertThat(closed.text("status")).isEqualTo("CLOSED");
-        assertThat(enter(event, newGuest().withKey("too late")).code()).isEqualTo("EVENT_CLOSED");
-        assertThat(enter(event, guest).code()).isEqualTo("EVENT_CLOSED");
-        assertThat(enter(event, guest.withKey("lost answer")).text("orderId"))
+        assertThat(enter(sale, newGuest().withKey("too late")).code()).isEqualTo("SALE_CLOSED");
+        assertThat(enter(sale, guest).code()).isEqualTo("SALE_CLOSED");
+        assertThat(enter(sale, guest.withKey("lost answer")).text("orderId"))
                 .isEqualTo(entry.text("orderId"));
-        merchant.awaitStored(event, "SETTLED");
-        assertThat(me(event, late).code()).isEqualTo("ENTRY_NOT_FOUND");
+        merchant.awaitStored(sale, "SETTLED");
+        assertThat(me(sale, late).code()).isEqualTo("ENTRY_NOT_FOUND");
         var joined = (WaitlistJoined) queues.await(it -> it.customerId().equals(late.id()));
         assertThat(joined.position()).isEqualTo(1);
         var unserved =
                 queues.await(
                         it -> it instanceof WaitlistClosed && it.customerId().equals(late.id()));
-        assertThat(unserved.eventName()).isEqualTo("Noon");
+        assertThat(unserved.saleName()).isEqualTo("Noon");
         assertThat(unserved.ticket()).isEqualTo(joined.ticket());
-        assertThat(me(event, guest).text("orderId")).isEqualTo(entry.text("orderId"));
-        assertThat(warehouse.isReturned(event)).isFalse();
-        awaitPlaced(2, event).forEach(it -> accept(it.orderId()));
-        merchant.awaitStored(event, "CLOSED");
-        assertThat(warehouse.isReturned(event)).isTrue();
+        assertThat(me(sale, guest).text("orderId")).isEqualTo(entry.text("orderId"));
+        assertThat(warehouse.isReturned(sale)).isFalse();
+        awaitPlaced(2, sale).forEach(it -> accept(it.orderId()));
+        merchant.awaitStored(sale, "CLOSED");
+        assertThat(warehouse.isReturned(sale)).isTrue();
         saga.cancel(entry.orderId(), CancelReason.CUSTOMER_REQUEST);
-        await().untilAsserted(() -> assertUnits(event, 2, 0, 1, 0, 1));
-        assertThat(merchant.command(event, "open").code()).isEqualTo("WRONG_STATUS");
-        assertThat(merchant.command(event, "pause").code()).isEqualTo("WRONG_STATUS");
-        merchant.command(event, "close").expect(200);
-        assertThat(merchant.view(event).number("remaining")).isZero();
+        await().untilAsserted(() -> assertUnits(sale, 2, 0, 1, 0, 1));
+        assertThat(merchant.command(sale, "open").code()).isEqualTo("WRONG_STATUS");
+        assertThat(merchant.command(sale, "pause").code()).isEqualTo("WRONG_STATUS");
+        merchant.command(sale, "close").expect(200);
+        assertThat(merchant.view(sale).number("remaining")).isZero();
     }
 
     // Cancelling.
@@ -885,26 +885,26 @@ class ReleaseSaleIT {
     @Test
     void cancelling_a_sale_cancels_and_refunds_its_orders_and_tells_each_customer_once() {
         var queues = open(Topics.ORDER_QUEUES);
-        var event = merchant.opened(plan().quantity(4).withWaitlist());
+        var sale = merchant.opened(plan().quantity(4).withWaitlist());
         var guests = Stream.generate(this::newGuest).limit(5).toList();
-        var entries = guests.stream().map(guest -> enter(event, guest)).toList();
+        var entries = guests.stream().map(guest -> enter(sale, guest)).toList();
         var paid = entries.get(0).orderId();
         var unpaid = entries.get(1).orderId();
         var pending = entries.get(2).orderId();
         var paying = entries.get(3).orderId();
         shop.pay(toPay(paid, guests.get(0)), guests.get(0));
-        request(event, guests.get(0), 1);
+        request(sale, guests.get(0), 1);
         accept(unpaid);
         var payment = shop.startPaying(toPay(paying, guests.get(3)), guests.get(3));
-        var path = "/api/events/" + event + "/cancellation";
+        var path = "/api/sales/" + sale + "/cancellation";
         assertThat(admin.post(path, "{\"message\":\" \"}").code()).isEqualTo("INVALID_REQUEST");
         guests.get(0).post(path, "{\"message\":\"No.\"}").expect(403);
         admin.get(path).expect(404);
 
         admin.post(path, "{\"message\":\"Corked.\"}").expect(200);
 
-        assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_CLOSED");
-        assertThat(merchant.view(event).text("cancellationMessage")).isEqualTo("Corked.");
+        assertThat(enter(sale, newGuest()).code()).isEqualTo("SALE_CLOSED");
+        assertThat(merchant.view(sale).text("cancellationMessage")).isEqualTo("Corked.");
         saga.await(pending, OrderCancelRequested.class);
         saga.cancel(pending, CancelReason.OPERATOR);
         awaitAsTimePasses().until(() -> admin.get(path).number("open") == 1);
@@ -924,27 +924,27 @@ class ReleaseSaleIT {
                 5,
                 it ->
                         it instanceof SaleCancelled off
-                                && off.saleId().equals(event)
+                                && off.saleId().equals(sale)
                                 && off.message().equals("Corked."));
         assertThat(queues.messages())
-                .noneMatch(it -> it instanceof WaitlistClosed && it.saleId().equals(event));
-        merchant.awaitStored(event, "CLOSED");
-        var request = requests(event).text("/content/0/id");
-        assertThat(grant(event, request, 1).code()).isEqualTo("WRONG_STATUS");
-        assertUnits(event, 4, 0, 1, 2, 1);
+                .noneMatch(it -> it instanceof WaitlistClosed && it.saleId().equals(sale));
+        merchant.awaitStored(sale, "CLOSED");
+        var request = requests(sale).text("/content/0/id");
+        assertThat(grant(sale, request, 1).code()).isEqualTo("WRONG_STATUS");
+        assertUnits(sale, 4, 0, 1, 2, 1);
     }
 
     @Test
     void a_cancellation_that_fails_halfway_goes_on_where_it_stopped() {
-        var event = merchant.opened(plan().quantity(120));
-        rush(Stream.generate(this::newGuest).limit(120).toList(), event, 1);
-        // Until the event is settled, steps tell no customer, and none of them would fail.
-        merchant.command(event, "close");
-        merchant.awaitStored(event, "SETTLED");
-        var path = "/api/events/" + event + "/cancellation";
+        var sale = merchant.opened(plan().quantity(120));
+        rush(Stream.generate(this::newGuest).limit(120).toList(), sale, 1);
+        // Until the sale is settled, steps tell no customer, and none of them would fail.
+        merchant.command(sale, "close");
+        merchant.awaitStored(sale, "SETTLED");
+        var path = "/api/sales/" + sale + "/cancellation";
         var cancelled =
                 jdbc.sql("select count(cancel_reason) from customer_order where sale_id = :id")
-                        .param("id", event.value());
+                        .param("id", sale.value());
         // The second step fails at its last statement, as if the process had died before the
         // commit.
         jdbc.sql("create sequence crashes").update();
@@ -966,7 +966,7 @@ class ReleaseSaleIT {
         }
 
         await().until(() -> cancelled.query(Long.class).single() == 120);
-        awaitPlaced(120, event).forEach(it -> saga.cancel(it.orderId(), CancelReason.OPERATOR));
+        awaitPlaced(120, sale).forEach(it -> saga.cancel(it.orderId(), CancelReason.OPERATOR));
         var done =
                 awaitAsTimePasses()
                         .until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
@@ -976,23 +976,23 @@ class ReleaseSaleIT {
 
     @Test
     void a_cancellation_cancels_orders_before_all_admissions_are_stored() {
-        var event = merchant.opened(plan().quantity(2));
+        var sale = merchant.opened(plan().quantity(2));
         var guest = newGuest();
-        var order = enter(event, guest).orderId();
+        var order = enter(sale, guest).orderId();
         accept(order);
         guest.awaitStatus(order, "NOTPAYED");
-        var path = "/api/events/" + event + "/cancellation";
+        var path = "/api/sales/" + sale + "/cancellation";
         var move = "update sale set status = ? where id = ?";
         // Its pool does not settle, as without Redis.
-        jdbc.sql(move).params("CLOSING", event.value()).update();
+        jdbc.sql(move).params("CLOSING", sale.value()).update();
 
         admin.post(path, "{\"message\":\"Corked.\"}");
 
         guest.awaitStatus(order, "CANCELLED");
         assertThat(admin.get(path).number("told")).isZero();
         assertThat(admin.get(path).at("/finished").asBoolean()).isFalse();
-        jdbc.sql(move).params("OPEN", event.value()).update();
-        merchant.command(event, "close");
+        jdbc.sql(move).params("OPEN", sale.value()).update();
+        merchant.command(sale, "close");
         awaitAsTimePasses().until(() -> admin.get(path).at("/finished").asBoolean());
         assertThat(admin.get(path).number("told")).isEqualTo(1);
     }
@@ -1000,36 +1000,36 @@ class ReleaseSaleIT {
     // More units.
 
     @Test
-    void more_units_for_a_sold_out_event_go_to_its_waitlist_first() {
+    void more_units_for_a_sold_out_sale_go_to_its_waitlist_first() {
         warehouse.has(wine, 4);
-        var event = merchant.opened(plan().quantity(1).withWaitlist());
+        var sale = merchant.opened(plan().quantity(1).withWaitlist());
         var guests = Stream.generate(this::newGuest).limit(3).toList();
-        guests.forEach(guest -> enter(event, guest));
+        guests.forEach(guest -> enter(sale, guest));
         var end = TestClock.now().plusSeconds(5_000).truncatedTo(ChronoUnit.MICROS).toString();
         var more = "{\"quantity\":%d,\"endsAt\":\"%s\"}";
 
-        var refused = merchant.change(event, more.formatted(5, end));
+        var refused = merchant.change(sale, more.formatted(5, end));
         assertThat(refused.code()).isEqualTo("NOT_ENOUGH_STOCK");
         assertThat(refused.number("available")).isEqualTo(4);
-        assertThat(merchant.view(event).text("endsAt")).isNotEqualTo(end);
-        var grown = merchant.change(event, more.formatted(4, end));
-        warehouse.repeats(warehouse.allotments(event));
+        assertThat(merchant.view(sale).text("endsAt")).isNotEqualTo(end);
+        var grown = merchant.change(sale, more.formatted(4, end));
+        warehouse.repeats(warehouse.allotments(sale));
 
         assertThat(grown.number("quantity")).isEqualTo(4);
         assertThat(grown.text("endsAt")).isEqualTo(end);
-        assertThat(awaitPlaced(3, event)).hasSize(3);
-        assertThat(me(event, guests.get(1)).number("number")).isEqualTo(2);
-        assertThat(me(event, guests.get(2)).number("number")).isEqualTo(3);
-        assertThat(enter(event, newGuest()).number("number")).isEqualTo(4);
-        assertThat(enter(event, newGuest()).text("outcome")).isEqualTo("WAITING");
-        assertUnits(event, 4, 0, 4, 0, 0);
+        assertThat(awaitPlaced(3, sale)).hasSize(3);
+        assertThat(me(sale, guests.get(1)).number("number")).isEqualTo(2);
+        assertThat(me(sale, guests.get(2)).number("number")).isEqualTo(3);
+        assertThat(enter(sale, newGuest()).number("number")).isEqualTo(4);
+        assertThat(enter(sale, newGuest()).text("outcome")).isEqualTo("WAITING");
+        assertUnits(sale, 4, 0, 4, 0, 0);
     }
 
     @Test
-    void a_pool_that_settles_locks_its_event_first_like_one_that_grows(
+    void a_pool_that_settles_locks_its_sale_first_like_one_that_grows(
             @Autowired PoolService pools, @Autowired TransactionOperations transaction) {
-        var event = merchant.opened(plan().quantity(1));
-        var id = event.value();
+        var sale = merchant.opened(plan().quantity(1));
+        var id = sale.value();
 
         transaction.executeWithoutResult(_ -> {
             int session =
@@ -1041,30 +1041,30 @@ class ReleaseSaleIT {
             await().until(() -> LockWaits.existFor(jdbc, session));
             // Shorter than PostgreSQL takes to end a deadlock.
             jdbc.sql("set local lock_timeout = '500ms'").update();
-            // By nothing, so that the pool still agrees with its event.
+            // By nothing, so that the pool still agrees with its sale.
             pools.grow(id, 0);
         });
 
-        merchant.awaitStored(event, "CLOSED");
+        merchant.awaitStored(sale, "CLOSED");
     }
 
     // Requests for more.
 
     @Test
-    void what_an_event_leaves_goes_to_its_requests_before_it_is_returned() {
-        var event = merchant.opened(plan().quantity(5));
+    void what_a_sale_leaves_goes_to_its_requests_before_it_is_returned() {
+        var sale = merchant.opened(plan().quantity(5));
         var guests = Stream.generate(this::newGuest).limit(3).toList();
         for (var guest : guests) {
-            var entry = enter(event, guest);
+            var entry = enter(sale, guest);
             accept(entry.orderId());
-            request(event, guest, 2);
+            request(sale, guest, 2);
         }
 
-        merchant.command(event, "close");
+        merchant.command(sale, "close");
 
         var first = grantedOrder(guests.get(0));
         var second = grantedOrder(guests.get(1));
-        assertThat(first.saleId()).isEqualTo(event);
+        assertThat(first.saleId()).isEqualTo(sale);
         assertThat(first.lines()).containsExactly(new OrderLine(wine, 1, PRICE));
         assertThat(first.paymentWindow()).isEqualTo(Duration.ofHours(24));
         accept(first.orderId());
@@ -1072,8 +1072,8 @@ class ReleaseSaleIT {
         guests.get(1).awaitStatus(second.orderId(), "NOTPAYED");
         TestClock.RUNNING.advance(Duration.ofMinutes(1));
         guests.get(1).awaitStatus(second.orderId(), "TIMEOUT");
-        assertThat(warehouse.isReturned(event)).isFalse();
-        assertThat(requests(event).text("/content/0/customerId"))
+        assertThat(warehouse.isReturned(sale)).isFalse();
+        assertThat(requests(sale).text("/content/0/customerId"))
                 .isEqualTo(guests.get(2).id().toString());
 
         saga.cancel(second.orderId(), CancelReason.PAYMENT_TIMEOUT);
@@ -1081,33 +1081,33 @@ class ReleaseSaleIT {
         var third = grantedOrder(guests.get(2));
         assertThat(third.lines()).containsExactly(new OrderLine(wine, 1, PRICE));
         saga.cancel(third.orderId(), CancelReason.STOCK_OUT);
-        merchant.awaitStored(event, "CLOSED");
-        assertThat(placedOf(event)).hasSize(6);
-        assertUnits(event, 5, 0, 3, 0, 2);
+        merchant.awaitStored(sale, "CLOSED");
+        assertThat(placedOf(sale)).hasSize(6);
+        assertUnits(sale, 5, 0, 3, 0, 2);
     }
 
     @Test
     void staff_grant_a_late_request_once_from_what_is_for_sale() {
-        var event = merchant.opened(plan().quantity(5));
+        var sale = merchant.opened(plan().quantity(5));
         var guest = newGuest();
-        var entry = enter(event, guest);
-        request(event, guest, 3).expect(200);
-        var early = requests(event).text("/content/0/id");
-        assertThat(grant(event, early, 2).code()).isEqualTo("EVENT_NOT_CLOSED");
-        withdraw(event, guest);
+        var entry = enter(sale, guest);
+        request(sale, guest, 3).expect(200);
+        var early = requests(sale).text("/content/0/id");
+        assertThat(grant(sale, early, 2).code()).isEqualTo("SALE_NOT_CLOSED");
+        withdraw(sale, guest);
         accept(entry.orderId());
-        merchant.command(event, "close");
-        merchant.awaitStored(event, "CLOSED");
-        request(event, guest, 3);
-        var id = requests(event).text("/content/0/id");
-        assertThat(grant(event, id, 4).code()).isEqualTo("INVALID_REQUEST");
+        merchant.command(sale, "close");
+        merchant.awaitStored(sale, "CLOSED");
+        request(sale, guest, 3);
+        var id = requests(sale).text("/content/0/id");
+        assertThat(grant(sale, id, 4).code()).isEqualTo("INVALID_REQUEST");
 
-        var refusal = inBackground(() -> grant(event, id, 2));
+        var refusal = inBackground(() -> grant(sale, id, 2));
         var refused = granted(guest, null);
         saga.cancel(refused.orderId(), CancelReason.STOCK_OUT);
         assertThat(refusal.join().code()).isEqualTo("NOT_ENOUGH_STOCK");
         var grants =
-                Stream.generate(() -> inBackground(() -> grant(event, id, 2))).limit(3).toList();
+                Stream.generate(() -> inBackground(() -> grant(sale, id, 2))).limit(3).toList();
         var placed = granted(guest, refused.orderId());
         accept(placed.orderId());
 
@@ -1118,26 +1118,26 @@ class ReleaseSaleIT {
         assertThat(placed.lines()).containsExactly(new OrderLine(wine, 2, PRICE));
         assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.CANCEL);
         assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
-        var mine = guest.get("/api/events/" + event + "/allocation-requests/me");
+        var mine = guest.get("/api/sales/" + sale + "/allocation-requests/me");
         assertThat(mine.number("granted")).isEqualTo(2);
         assertThat(mine.orderId()).isEqualTo(placed.orderId());
-        assertThat(withdraw(event, guest).code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
-        assertThat(request(event, guest, 1).code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
+        assertThat(withdraw(sale, guest).code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
+        assertThat(request(sale, guest, 1).code()).isEqualTo("ALLOCATION_REQUEST_GRANTED");
     }
 
     @Test
     void staff_grant_a_request_beyond_the_customers_limit_of_unpaid_bottles() {
-        var event = merchant.opened(plan().quantity(5));
+        var sale = merchant.opened(plan().quantity(5));
         var guest = newGuest();
-        var entry = enter(event, guest);
+        var entry = enter(sale, guest);
         accept(entry.orderId());
-        merchant.command(event, "close");
-        merchant.awaitStored(event, "CLOSED");
-        request(event, guest, 2);
-        var id = requests(event).text("/content/0/id");
+        merchant.command(sale, "close");
+        merchant.awaitStored(sale, "CLOSED");
+        request(sale, guest, 2);
+        var id = requests(sale).text("/content/0/id");
         var unpaid = guest.order(wine, 999).orderId();
 
-        var allowed = inBackground(() -> grant(event, id, 2));
+        var allowed = inBackground(() -> grant(sale, id, 2));
 
         accept(granted(guest, unpaid).orderId());
         assertThat(allowed.join().number("granted")).isEqualTo(2);
@@ -1145,23 +1145,23 @@ class ReleaseSaleIT {
 
     @Test
     void staff_see_requests_in_order_without_those_withdrawn_and_those_of_former_customers() {
-        var event = merchant.opened(plan().quantity(5));
+        var sale = merchant.opened(plan().quantity(5));
         var guests = Stream.generate(this::newGuest).limit(4).toList();
         guests.forEach(guest -> {
-            enter(event, guest);
-            request(event, guest, 2);
+            enter(sale, guest);
+            request(sale, guest, 2);
         });
 
-        request(event, guests.getFirst(), 3);
-        withdraw(event, guests.get(1)).expect(204);
+        request(sale, guests.getFirst(), 3);
+        withdraw(sale, guests.get(1)).expect(204);
         jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, now())")
                 .param("id", guests.get(2).id().value())
                 .update();
 
-        assertThat(request(event, newGuest(), 1).code()).isEqualTo("ENTRY_NOT_FOUND");
-        assertThat(guests.get(1).get("/api/events/" + event + "/allocation-requests/me").number("quantity"))
+        assertThat(request(sale, newGuest(), 1).code()).isEqualTo("ENTRY_NOT_FOUND");
+        assertThat(guests.get(1).get("/api/sales/" + sale + "/allocation-requests/me").number("quantity"))
                 .isZero();
-        assertThat(requests(event).at("/content").valueStream())
+        assertThat(requests(sale).at("/content").valueStream())
                 .extracting(it -> it.get("customerId").asString(), it -> it.get("quantity").asInt())
                 .containsExactly(
                         tuple(guests.getFirst().id().toString(), 3),
@@ -1169,61 +1169,61 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void an_event_closes_at_its_end_with_or_without_units() {
+    void a_sale_closes_at_its_end_with_or_without_units() {
         warehouse.has(wine, 0);
         var never = merchant.created(plan().openFor(Duration.ofMinutes(1)));
         var other = new ProductId(UUID.randomUUID());
         warehouse.has(other, 10);
-        var event = merchant.created(plan().product(other).openFor(Duration.ofMinutes(1)));
+        var sale = merchant.created(plan().product(other).openFor(Duration.ofMinutes(1)));
 
-        merchant.awaitStored(event, "OPEN");
+        merchant.awaitStored(sale, "OPEN");
 
         TestClock.RUNNING.advance(Duration.ofMinutes(1));
 
         merchant.awaitStored(never, "CLOSED");
-        merchant.awaitStored(event, "CLOSED");
-        assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_CLOSED");
-        assertThat(warehouse.isReturned(event)).isTrue();
+        merchant.awaitStored(sale, "CLOSED");
+        assertThat(enter(sale, newGuest()).code()).isEqualTo("SALE_CLOSED");
+        assertThat(warehouse.isReturned(sale)).isTrue();
         assertThat(warehouse.isReturned(never)).isTrue();
     }
 
     @Test
-    void a_paused_event_admits_no_customer_and_resumes_unchanged() {
-        var event = merchant.opened(plan().quantity(1).withWaitlist());
+    void a_paused_sale_admits_no_customer_and_resumes_unchanged() {
+        var sale = merchant.opened(plan().quantity(1).withWaitlist());
         var guest = newGuest();
         var waiting = newGuest();
-        var entry = enter(event, guest);
-        enter(event, waiting);
+        var entry = enter(sale, guest);
+        enter(sale, waiting);
 
-        var paused = merchant.command(event, "pause");
+        var paused = merchant.command(sale, "pause");
 
         assertThat(paused.text("status")).isEqualTo("PAUSED");
-        assertThat(enter(event, newGuest()).code()).isEqualTo("EVENT_NOT_OPEN");
+        assertThat(enter(sale, newGuest()).code()).isEqualTo("SALE_NOT_OPEN");
         saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
-        await().until(() -> merchant.view(event).number("remaining") == 1);
-        assertThat(me(event, waiting).text("outcome")).isEqualTo("WAITING");
-        var resumed = merchant.command(event, "resume");
+        await().until(() -> merchant.view(sale).number("remaining") == 1);
+        assertThat(me(sale, waiting).text("outcome")).isEqualTo("WAITING");
+        var resumed = merchant.command(sale, "resume");
         resumed.expect(200);
-        awaitAdmission(event, waiting);
+        awaitAdmission(sale, waiting);
     }
 
     // Receipts and the admission log.
 
     @Test
     void a_receipt_and_the_log_of_admissions_agree(@TempDir Path directory) throws Exception {
-        var event = merchant.opened(plan().quantity(5));
-        var first = enter(event, newGuest()).text("receipt");
-        var second = enter(event, newGuest()).text("receipt");
-        merchant.command(event, "close");
+        var sale = merchant.opened(plan().quantity(5));
+        var first = enter(sale, newGuest()).text("receipt");
+        var second = enter(sale, newGuest()).text("receipt");
+        merchant.command(sale, "close");
 
         var log =
                 await().until(
-                                () -> visitor.get("/api/events/" + event + "/admissions"),
+                                () -> visitor.get("/api/sales/" + sale + "/admissions"),
                                 it -> it.status() == 200);
-        var keys = visitor.get("/api/events/receipt-keys").content();
+        var keys = visitor.get("/api/sales/receipt-keys").content();
 
         assertThat(log.header("Content-Type")).startsWith("application/x-ndjson");
-        var verifier = new LogVerifier(directory, event, keys);
+        var verifier = new LogVerifier(directory, sale, keys);
         var renumbered = log.content().replace("\"number\":2", "\"number\":3");
         var forged =
                 first.substring(0, first.lastIndexOf('.'))
@@ -1258,7 +1258,7 @@ class ReleaseSaleIT {
     // Invalid requests.
 
     @Test
-    void invalid_events_are_refused() {
+    void invalid_sales_are_refused() {
         var wrongs =
                 List.of(
                         "{}",
@@ -1297,7 +1297,7 @@ class ReleaseSaleIT {
                         .forEach(field -> body.set(field.getKey(), field.getValue()));
             }
 
-            var answer = admin.post("/api/events", body.toString());
+            var answer = admin.post("/api/sales", body.toString());
 
             assertThat(answer.status()).as(wrong).isEqualTo(400);
             assertThat(answer.code()).isEqualTo("INVALID_REQUEST");
@@ -1306,7 +1306,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void two_events_of_one_product_have_separate_units() {
+    void two_sales_of_one_product_have_separate_units() {
         var one = merchant.opened(plan().quantity(1));
         var other = merchant.opened(plan().quantity(2));
         var guest = newGuest();
@@ -1318,28 +1318,28 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void an_idempotency_key_creates_one_event() {
+    void an_idempotency_key_creates_one_sale() {
         var body = plan().json();
 
-        var first = admin.withKey("noon").post("/api/events", body);
-        var again = admin.withKey("noon").post("/api/events", body);
+        var first = admin.withKey("noon").post("/api/sales", body);
+        var again = admin.withKey("noon").post("/api/sales", body);
 
         first.expect(201);
-        assertThat(first.header("Location")).isEqualTo("/api/events/" + first.text("id"));
+        assertThat(first.header("Location")).isEqualTo("/api/sales/" + first.text("id"));
         assertThat(withoutNow(again)).isEqualTo(withoutNow(first));
-        assertThat(withoutNow(visitor.get("/api/events/" + first.text("id"))))
+        assertThat(withoutNow(visitor.get("/api/sales/" + first.text("id"))))
                 .isEqualTo(withoutNow(first));
-        assertThat(visitor.get("/api/events?size=1").text("/content/0/id"))
+        assertThat(visitor.get("/api/sales?size=1").text("/content/0/id"))
                 .isEqualTo(first.text("id"));
-        assertThat(visitor.get("/api/events?size=1&after=" + first.text("id")).body().toString())
+        assertThat(visitor.get("/api/sales?size=1&after=" + first.text("id")).body().toString())
                 .doesNotContain(first.text("id"));
     }
 
     @Test
     void invalid_entries_are_refused() {
-        var event = merchant.opened(plan().quantity(10).perCustomer(2));
+        var sale = merchant.opened(plan().quantity(10).perCustomer(2));
         var guest = newGuest();
-        var entries = "/api/events/" + event + "/entries";
+        var entries = "/api/sales/" + sale + "/entries";
 
         for (var quantity : List.of("0", "-1", "3", "1.5", "\"two\"", "10000000000")) {
             var answer = guest.post(entries, "{\"quantity\":" + quantity + "}");
@@ -1348,53 +1348,53 @@ class ReleaseSaleIT {
         }
         assertThat(guest.post(entries, "{").code()).isEqualTo("INVALID_REQUEST");
         visitor.post(entries).expect(401);
-        assertThat(me(event, guest).code()).isEqualTo("ENTRY_NOT_FOUND");
+        assertThat(me(sale, guest).code()).isEqualTo("ENTRY_NOT_FOUND");
         guest.post(entries, "{}").expect(201);
     }
 
     @Test
-    void entering_an_unknown_event_answers_404() {
+    void entering_an_unknown_sale_answers_404() {
         var nowhere = new SaleId(UUID.randomUUID());
 
-        assertThat(enter(nowhere, newGuest()).code()).isEqualTo("EVENT_NOT_FOUND");
-        assertThat(me(nowhere, newGuest()).code()).isEqualTo("EVENT_NOT_FOUND");
+        assertThat(enter(nowhere, newGuest()).code()).isEqualTo("SALE_NOT_FOUND");
+        assertThat(me(nowhere, newGuest()).code()).isEqualTo("SALE_NOT_FOUND");
         for (var path : List.of("", "/statistics", "/audit", "/admissions")) {
-            assertThat(admin.get("/api/events/" + nowhere + path).code())
+            assertThat(admin.get("/api/sales/" + nowhere + path).code())
                     .as(path)
-                    .isEqualTo("EVENT_NOT_FOUND");
+                    .isEqualTo("SALE_NOT_FOUND");
         }
         for (var what : List.of("open", "close", "pause", "resume")) {
             assertThat(merchant.command(nowhere, what).code())
                     .as(what)
-                    .isEqualTo("EVENT_NOT_FOUND");
+                    .isEqualTo("SALE_NOT_FOUND");
         }
     }
 
     @Test
-    void only_operators_control_events() {
-        var event = merchant.created(plan());
+    void only_operators_control_sales() {
+        var sale = merchant.created(plan());
         var guest = newGuest();
 
-        guest.post("/api/events", plan().json()).expect(403);
-        visitor.post("/api/events", plan().json()).expect(401);
+        guest.post("/api/sales", plan().json()).expect(403);
+        visitor.post("/api/sales", plan().json()).expect(401);
         for (var what : List.of("open", "close", "pause", "resume")) {
-            guest.post("/api/events/" + event + "/" + what).expect(403);
+            guest.post("/api/sales/" + sale + "/" + what).expect(403);
         }
-        guest.get("/api/events/" + event + "/audit").expect(403);
-        assertThat(visitor.get("/api/events/" + event + "/statistics").number("requests")).isZero();
+        guest.get("/api/sales/" + sale + "/audit").expect(403);
+        assertThat(visitor.get("/api/sales/" + sale + "/statistics").number("requests")).isZero();
     }
 
     @Test
     void operators_see_who_holds_what_and_what_all_others_were_told(
             @Autowired EntryHistoryRepository history) {
-        var event = merchant.opened(plan().quantity(1));
+        var sale = merchant.opened(plan().quantity(1));
         var holder = newGuest();
         var late = newGuest();
-        var path = "/api/events/" + event;
-        var admitted = enter(event, holder);
-        enter(event, late);
-        enter(event, late);
-        enter(event, newGuest());
+        var path = "/api/sales/" + sale;
+        var admitted = enter(sale, holder);
+        enter(sale, late);
+        enter(sale, late);
+        enter(sale, newGuest());
         await().until(() -> admin.get(path + "/entries").at("/content").size() == 3);
 
         var refused = admin.get(path + "/entries?outcome=SOLD_OUT&size=1");
@@ -1411,8 +1411,8 @@ class ReleaseSaleIT {
         var behind = admin.get(path + "/holders?after=" + admitted.text("orderId"));
         assertThat(behind.at("/content").size()).isZero();
         assertThat(admin.get(path + "/entries?outcome=LOST").code()).isEqualTo("INVALID_REQUEST");
-        assertThat(admin.get("/api/events/" + UUID.randomUUID() + "/holders").code())
-                .isEqualTo("EVENT_NOT_FOUND");
+        assertThat(admin.get("/api/sales/" + UUID.randomUUID() + "/holders").code())
+                .isEqualTo("SALE_NOT_FOUND");
         late.get(path + "/entries").expect(403);
         TestClock.RUNNING.advance(Duration.ofDays(31));
         housekeeping.tidy(history);
@@ -1425,19 +1425,19 @@ class ReleaseSaleIT {
     @Tag("nightly")
     void two_instances_admit_from_one_pool(@Autowired Environment settings) {
         try (var another = new AnotherInstance(settings, Map.of())) {
-            var event =
+            var sale =
                     merchant.created(
                             plan().quantity(100).startsAt(TestClock.now().plusSeconds(600)));
-            assertThat(visitor.at(another.port()).get("/api/events/" + event).text("status"))
+            assertThat(visitor.at(another.port()).get("/api/sales/" + sale).text("status"))
                     .isEqualTo("SCHEDULED");
 
-            merchant.command(event, "open").expect(200);
+            merchant.command(sale, "open").expect(200);
             var ports = List.of(admin.port(), another.port());
             var crowd =
                     IntStream.range(0, 200)
                             .mapToObj(i -> Client.customer(ports.get(i % 2)))
                             .toList();
-            var answers = atOnce(200, i -> enter(event, crowd.get(i)));
+            var answers = atOnce(200, i -> enter(sale, crowd.get(i)));
 
             assertThat(
                             answers.stream()
@@ -1454,13 +1454,13 @@ class ReleaseSaleIT {
     @Test
     @Tag("nightly")
     void without_redis_entries_get_503(@Autowired Environment settings) {
-        var event = merchant.opened(plan().quantity(5));
+        var sale = merchant.opened(plan().quantity(5));
         try (var without = new AnotherInstance(settings, Map.of("spring.data.redis.port", "1"))) {
-            var answer = enter(event, newGuest().at(without.port()));
+            var answer = enter(sale, newGuest().at(without.port()));
 
             answer.assertProblem(503, "SERVICE_UNAVAILABLE");
             assertThat(answer.header("Retry-After")).isNotEmpty();
-            assertThat(visitor.at(without.port()).get("/api/events/" + event).number("remaining"))
+            assertThat(visitor.at(without.port()).get("/api/sales/" + sale).number("remaining"))
                     .isEqualTo(5);
         }
     }
@@ -1469,41 +1469,41 @@ class ReleaseSaleIT {
 
     @Test
     void a_customer_who_accepts_fewer_gets_what_is_left() {
-        var event = merchant.opened(plan().quantity(2).perCustomer(3));
+        var sale = merchant.opened(plan().quantity(2).perCustomer(3));
         var guest = newGuest().withKey("up-to-three");
-        var path = "/api/events/" + event + "/entries";
+        var path = "/api/sales/" + sale + "/entries";
         var upToThree = "{\"quantity\":3,\"acceptsFewer\":true}";
-        assertThat(enter(event, newGuest(), 3).code()).isEqualTo("SOLD_OUT");
+        assertThat(enter(sale, newGuest(), 3).code()).isEqualTo("SOLD_OUT");
 
         var order = guest.post(path, upToThree).expect(201).orderId();
 
         assertThat(guest.get(order).number("/lines/0/quantity")).isEqualTo(2);
         assertThat(guest.post(path, upToThree).expect(201).orderId()).isEqualTo(order);
-        assertThat(enter(event, guest, 2).code()).isEqualTo("IDEMPOTENCY_KEY_REUSED");
-        assertUnits(event, 2, 0, 2, 0, 0);
+        assertThat(enter(sale, guest, 2).code()).isEqualTo("IDEMPOTENCY_KEY_REUSED");
+        assertUnits(sale, 2, 0, 2, 0, 0);
     }
 
     @Test
     void bottles_that_a_winner_cancels_go_to_the_waitlist_once_the_stock_has_them() {
-        var event = merchant.opened(plan().quantity(3).perCustomer(3).withWaitlist());
+        var sale = merchant.opened(plan().quantity(3).perCustomer(3).withWaitlist());
         var winner = newGuest();
         var next = newGuest();
-        var order = enter(event, winner, 3).orderId();
-        enter(event, next, 2).expect(202);
+        var order = enter(sale, winner, 3).orderId();
+        enter(sale, next, 2).expect(202);
         saga.accept(order, new PricedLine(wine, LocalizedText.of("Almaviva"), PRICE, 3), WINDOW);
         winner.awaitStatus(order, "NOTPAYED");
 
         winner.post(order, "cancellation", Shop.linesOf(new OrderLine(wine, 2)));
         var reduced = saga.await(order, OrderReduced.class);
-        assertThat(me(event, next).text("outcome")).isEqualTo("WAITING");
+        assertThat(me(sale, next).text("outcome")).isEqualTo("WAITING");
         saga.settleStock(reduced);
         saga.settleStock(reduced);
 
-        awaitAdmission(event, next);
-        assertUnits(event, 3, 0, 3, 0, 0);
+        awaitAdmission(sale, next);
+        assertUnits(sale, 3, 0, 3, 0, 0);
         saga.cancel(order, CancelReason.STOCK_LOST);
-        await().until(() -> merchant.view(event).number("remaining") > 0);
-        assertUnits(event, 3, 1, 2, 0, 0);
+        await().until(() -> merchant.view(sale).number("remaining") > 0);
+        assertUnits(sale, 3, 1, 2, 0, 0);
     }
 
     // Helpers.
@@ -1516,7 +1516,7 @@ class ReleaseSaleIT {
     }
 
     /// Each guest enters so many times, in any order.
-    private List<Answer> rush(List<Client> crowd, SaleId event, int each) {
+    private List<Answer> rush(List<Client> crowd, SaleId sale, int each) {
         // Concurrent requests that a machine with few cores can handle.
         var places = new Semaphore(400);
         List<Client> arrivals = new ArrayList<>();
@@ -1529,7 +1529,7 @@ class ReleaseSaleIT {
                 i -> {
                     places.acquireUninterruptibly();
                     try {
-                        return enterUntilAnswered(event, arrivals.get(i));
+                        return enterUntilAnswered(sale, arrivals.get(i));
                     } finally {
                         places.release();
                     }
@@ -1540,19 +1540,19 @@ class ReleaseSaleIT {
         return shop.newCustomer();
     }
 
-    private static Answer enter(SaleId event, Client guest) {
-        return enter(event, guest, 1);
+    private static Answer enter(SaleId sale, Client guest) {
+        return enter(sale, guest, 1);
     }
 
-    private static Answer enter(SaleId event, Client guest, int quantity) {
-        return guest.post("/api/events/" + event + "/entries", "{\"quantity\":" + quantity + "}");
+    private static Answer enter(SaleId sale, Client guest, int quantity) {
+        return guest.post("/api/sales/" + sale + "/entries", "{\"quantity\":" + quantity + "}");
     }
 
     /// Repeats the request after a 503: on a busy machine an admission may take a while to be
     /// written, and until then the same customer's next request has no answer.
-    private Answer enterUntilAnswered(SaleId event, Client guest) {
+    private Answer enterUntilAnswered(SaleId sale, Client guest) {
         return await().pollInSameThread()
-                .until(() -> enter(event, guest), answer -> answer.status() != 503);
+                .until(() -> enter(sale, guest), answer -> answer.status() != 503);
     }
 
     /// An open page that the server knows: a subscription is registered before its customer's
@@ -1564,34 +1564,34 @@ class ReleaseSaleIT {
         return page;
     }
 
-    private Answer leave(SaleId event, Client guest) {
-        return guest.delete("/api/events/" + event + "/entries/me");
+    private Answer leave(SaleId sale, Client guest) {
+        return guest.delete("/api/sales/" + sale + "/entries/me");
     }
 
-    private Answer me(SaleId event, Client guest) {
-        return guest.get("/api/events/" + event + "/entries/me");
+    private Answer me(SaleId sale, Client guest) {
+        return guest.get("/api/sales/" + sale + "/entries/me");
     }
 
-    private void awaitAdmission(SaleId event, Client guest) {
+    private void awaitAdmission(SaleId sale, Client guest) {
         await().untilAsserted(
-                        () -> assertThat(me(event, guest).text("outcome")).isEqualTo("ADMITTED"));
+                        () -> assertThat(me(sale, guest).text("outcome")).isEqualTo("ADMITTED"));
     }
 
-    private Answer request(SaleId event, Client guest, int quantity) {
-        var path = "/api/events/" + event + "/allocation-requests/me";
+    private Answer request(SaleId sale, Client guest, int quantity) {
+        var path = "/api/sales/" + sale + "/allocation-requests/me";
         return guest.put(path, "{\"quantity\":" + quantity + "}");
     }
 
-    private Answer withdraw(SaleId event, Client guest) {
-        return guest.delete("/api/events/" + event + "/allocation-requests/me");
+    private Answer withdraw(SaleId sale, Client guest) {
+        return guest.delete("/api/sales/" + sale + "/allocation-requests/me");
     }
 
-    private Answer requests(SaleId event) {
-        return admin.get("/api/events/" + event + "/allocation-requests");
+    private Answer requests(SaleId sale) {
+        return admin.get("/api/sales/" + sale + "/allocation-requests");
     }
 
-    private Answer grant(SaleId event, String request, int quantity) {
-        var path = "/api/events/" + event + "/allocation-requests/" + request + "/grant";
+    private Answer grant(SaleId sale, String request, int quantity) {
+        var path = "/api/sales/" + sale + "/allocation-requests/" + request + "/grant";
         return admin.post(path, "{\"quantity\":" + quantity + "}");
     }
 
@@ -1615,26 +1615,26 @@ class ReleaseSaleIT {
                                 && !it.orderId().equals(refused));
     }
 
-    private Answer history(SaleId event, String outcome) {
-        return admin.get("/api/events/" + event + "/entries?outcome=" + outcome);
+    private Answer history(SaleId sale, String outcome) {
+        return admin.get("/api/sales/" + sale + "/entries?outcome=" + outcome);
     }
 
-    private void awaitHistory(SaleId event, Client guest, String outcome) {
+    private void awaitHistory(SaleId sale, Client guest, String outcome) {
         await().untilAsserted(() ->
-                assertThat(history(event, outcome).at("/content"))
+                assertThat(history(sale, outcome).at("/content"))
                         .extracting(it -> it.get("customerId").asString())
                         .contains(guest.id().toString()));
     }
 
-    private long statistic(SaleId event, String name) {
-        return visitor.get("/api/events/" + event + "/statistics").number(name);
+    private long statistic(SaleId sale, String name) {
+        return visitor.get("/api/sales/" + sale + "/statistics").number(name);
     }
 
     private void assertUnits(
-            SaleId event, long quantity, long free, long held, long sold, long withdrawn) {
+            SaleId sale, long quantity, long free, long held, long sold, long withdrawn) {
         var audit =
                 await().until(
-                                () -> admin.get("/api/events/" + event + "/audit"),
+                                () -> admin.get("/api/sales/" + sale + "/audit"),
                                 it ->
                                         it.at("/redis/free").equals(it.at("/database/free"))
                                                 && it.at("/redis/held")
@@ -1665,34 +1665,34 @@ class ReleaseSaleIT {
         return order;
     }
 
-    /// The messages without duplicates: the event may have been published more than once.
-    private List<OrderPlaced> placedOf(SaleId event) {
-        return saga.received(OrderPlaced.class, it -> event.equals(it.saleId())).stream()
+    /// The messages without duplicates: the sale may have been published more than once.
+    private List<OrderPlaced> placedOf(SaleId sale) {
+        return saga.received(OrderPlaced.class, it -> sale.equals(it.saleId())).stream()
                 .distinct()
                 .toList();
     }
 
-    private List<OrderPlaced> awaitPlaced(int count, SaleId event) {
-        return await().until(() -> placedOf(event), placed -> placed.size() >= count);
+    private List<OrderPlaced> awaitPlaced(int count, SaleId sale) {
+        return await().until(() -> placedOf(sale), placed -> placed.size() >= count);
     }
 
-    private boolean hasPool(SaleId event) {
+    private boolean hasPool(SaleId sale) {
         return jdbc.sql("select exists (select from pool where pool_id = :id)")
-                .param("id", event.value())
+                .param("id", sale.value())
                 .query(Boolean.class)
                 .single();
     }
 
     /// By the clock of Redis.
-    private Instant firstArrival(SaleId event) {
+    private Instant firstArrival(SaleId sale) {
         return jdbc.sql("select min(arrived_at) from place where pool_id = :id")
-                .param("id", event.value())
+                .param("id", sale.value())
                 .query(OffsetDateTime.class)
                 .single()
                 .toInstant();
     }
 
-    private static JsonNode withoutNow(Answer event) {
-        return ((ObjectNode) event.body()).without("now");
+    private static JsonNode withoutNow(Answer sale) {
+        return ((ObjectNode) sale.body()).without("now");
     }
 }

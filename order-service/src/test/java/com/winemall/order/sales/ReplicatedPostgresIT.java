@@ -222,7 +222,7 @@ class ReplicatedPostgresIT {
     }
 
     private static Answer enter(SaleId release, Client customer) {
-        return customer.post("/api/events/" + release + "/entries", "{\"quantity\":1}");
+        return customer.post("/api/sales/" + release + "/entries", "{\"quantity\":1}");
     }
 
     private List<UUID> ids(String query) {

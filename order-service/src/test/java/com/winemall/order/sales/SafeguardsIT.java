@@ -55,20 +55,20 @@ class SafeguardsIT {
 
         var customers = Stream.generate(() -> shop.newCustomer().withKey("once")).limit(7).toList();
         var start = TestClock.now().plusSeconds(60);
-        var event =
+        var sale =
                 merchant.created(
                         plan().startsAt(start).quantity(4).safeguard("lotteryWindow", "PT1M"));
-        var announced = merchant.view(event);
-        merchant.awaitStored(event, "OPEN");
+        var announced = merchant.view(sale);
+        merchant.awaitStored(sale, "OPEN");
         var former = customers.getLast();
         for (var customer : customers) {
-            await().until(() -> enter(event, customer).status() == 202);
+            await().until(() -> enter(sale, customer).status() == 202);
         }
-        assertThat(customers.getFirst().get("/api/events/" + event + "/entries/me").text("outcome"))
+        assertThat(customers.getFirst().get("/api/sales/" + sale + "/entries/me").text("outcome"))
                 .isEqualTo("IN_LOTTERY");
-        var lotReceipt = enter(event, customers.getFirst()).text("lotReceipt");
-        assertThat(shop.visitor.get("/api/events/" + event + "/lots").status()).isEqualTo(409);
-        assertThat(merchant.change(event, "{\"safeguards\":null}").status()).isEqualTo(409);
+        var lotReceipt = enter(sale, customers.getFirst()).text("lotReceipt");
+        assertThat(shop.visitor.get("/api/sales/" + sale + "/lots").status()).isEqualTo(409);
+        assertThat(merchant.change(sale, "{\"safeguards\":null}").status()).isEqualTo(409);
         jdbc.sql("insert into former_customer (customer_id, left_at) values (?, now())")
                 .param(former.id().value())
                 .update();
@@ -76,7 +76,7 @@ class SafeguardsIT {
 
         var receipts =
                 customers.stream()
-                        .map(it -> enter(event, it))
+                        .map(it -> enter(sale, it))
                         .filter(it -> it.status() == 201)
                         .map(it -> it.text("receipt"))
                         .toList();
@@ -86,7 +86,7 @@ class SafeguardsIT {
         TestClock.RUNNING.advanceTo(announced.time("endsAt"));
         var log =
                 await().until(
-                                () -> shop.visitor.get("/api/events/" + event + "/admissions"),
+                                () -> shop.visitor.get("/api/sales/" + sale + "/admissions"),
                                 it -> it.status() == 200)
                         .content();
         var lines = log.lines().toList();
@@ -94,7 +94,7 @@ class SafeguardsIT {
         assertThat(announced.content()).doesNotContain(secret);
         var verifier =
                 new LogVerifier(
-                        directory, event, shop.visitor.get("/api/events/receipt-keys").content());
+                        directory, sale, shop.visitor.get("/api/sales/receipt-keys").content());
         assertThat(verifier.verify(log, receipts.getFirst(), announced.text("lotteryHash")))
                 .contains("admitted; the receipt is number");
         assertThat(verifier.verify(log, receipts.getFirst(), "another"))
@@ -102,14 +102,14 @@ class SafeguardsIT {
         assertThat(verifier.verify(log.replace(secret, "other"), receipts.getFirst()))
                 .contains("the lottery's secret has another hash");
 
-        var lots = shop.visitor.get("/api/events/" + event + "/lots").expect(200).content();
+        var lots = shop.visitor.get("/api/sales/" + sale + "/lots").expect(200).content();
         var file = Files.writeString(directory.resolve("lots.ndjson"), lots);
         var loser =
                 customers.stream()
                         .filter(it -> it.get("/api/orders").body().path("content").isEmpty())
                         .findFirst()
                         .orElseThrow();
-        var ofLoser = loser.get("/api/events/" + event + "/lots/me").text("receipt");
+        var ofLoser = loser.get("/api/sales/" + sale + "/lots/me").text("receipt");
         assertThat(verifier.verify(log, lotReceipt)).contains("of the 7 in its draw");
         assertThat(verifier.verify(log, ofLoser))
                 .containsPattern("the lot was number [5-7] of the 7");
@@ -137,19 +137,19 @@ class SafeguardsIT {
 
     @Test
     void the_people_in_a_lottery_are_told_when_it_is_cancelled() {
-        var event =
+        var sale =
                 merchant.created(
                         plan().startsAt(TestClock.now().plusSeconds(300))
                                 .safeguard("lotteryWindow", "PT10M"));
-        merchant.awaitStored(event, "OPEN");
+        merchant.awaitStored(sale, "OPEN");
         var customers = Stream.generate(shop::newCustomer).limit(3).toList();
-        customers.forEach(it -> await().until(() -> enter(event, it).status() == 202));
-        customers.getLast().delete("/api/events/" + event + "/entries/me").expect(204);
+        customers.forEach(it -> await().until(() -> enter(sale, it).status() == 202));
+        customers.getLast().delete("/api/sales/" + sale + "/entries/me").expect(204);
 
-        merchant.command(event, "close").assertProblem(409, "TERMS_PROMISED");
-        merchant.change(event, "{\"quantity\":1}").assertProblem(409, "TERMS_PROMISED");
+        merchant.command(sale, "close").assertProblem(409, "TERMS_PROMISED");
+        merchant.change(sale, "{\"quantity\":1}").assertProblem(409, "TERMS_PROMISED");
 
-        var cancellation = "/api/events/" + event + "/cancellation";
+        var cancellation = "/api/sales/" + sale + "/cancellation";
         shop.admin.post(cancellation, "{\"message\":\"Corked.\"}");
 
         awaitAsTimePasses()
@@ -166,7 +166,7 @@ class SafeguardsIT {
         var refunded = Client.newPerson(port, id -> TestTokens.confirmedAt(id, TestClock.now()));
         var paid = acceptedOf(refunded, refunded.order(merchant.wine, 1).orderId());
         shop.refund(shop.pay(paid, refunded), 9_000);
-        var event =
+        var sale =
                 merchant.opened(
                         plan().safeguard("confirmedBefore", cutOff.toString())
                                 .safeguard("boughtBefore", true));
@@ -175,29 +175,29 @@ class SafeguardsIT {
         shop.pay(acceptedOf(fresh, fresh.order(merchant.wine, 1).orderId()), fresh);
         shop.pay(unpaid, paysLate);
 
-        assertThat(enter(event, paysLate).text("code")).isEqualTo("INELIGIBLE");
-        assertThat(enter(event, refunded).text("code")).isEqualTo("INELIGIBLE");
-        assertThat(enter(event, old).status()).isEqualTo(201);
-        assertThat(enter(event, shop.customer).status()).isEqualTo(201);
-        assertThat(enter(event, fresh).text("code"))
+        assertThat(enter(sale, paysLate).text("code")).isEqualTo("INELIGIBLE");
+        assertThat(enter(sale, refunded).text("code")).isEqualTo("INELIGIBLE");
+        assertThat(enter(sale, old).status()).isEqualTo(201);
+        assertThat(enter(sale, shop.customer).status()).isEqualTo(201);
+        assertThat(enter(sale, fresh).text("code"))
                 .as("has bought only since the planning")
                 .isEqualTo("INELIGIBLE");
-        assertThat(merchant.view(event).body().at("/safeguards/boughtBefore").asBoolean()).isTrue();
+        assertThat(merchant.view(sale).body().at("/safeguards/boughtBefore").asBoolean()).isTrue();
     }
 
     @Test
     void orders_with_something_in_common_are_held_until_staff_decide() {
-        var event = merchant.opened(plan().safeguard("reviewed", true));
-        var first = buy(event, "one", "010-1111-1111", "1 Vine Road", "visa");
-        var alone = buy(event, "other", "010-9999-9999", "9 Vine Road", "amex");
-        var sameMailbox = buy(event, "one", "010-2222-2222", "2 Vine Road", "a");
-        var samePhone = buy(event, "b", "+82 10 1111 1111", "3 Vine Road", "b");
-        var sameAddress = buy(event, "c", "010-4444-4444", "1, vine road", "c");
-        var sameCard = buy(event, "d", "010-5555-5555", "5 Vine Road", "visa");
+        var sale = merchant.opened(plan().safeguard("reviewed", true));
+        var first = buy(sale, "one", "010-1111-1111", "1 Vine Road", "visa");
+        var alone = buy(sale, "other", "010-9999-9999", "9 Vine Road", "amex");
+        var sameMailbox = buy(sale, "one", "010-2222-2222", "2 Vine Road", "a");
+        var samePhone = buy(sale, "b", "+82 10 1111 1111", "3 Vine Road", "b");
+        var sameAddress = buy(sale, "c", "010-4444-4444", "1, vine road", "c");
+        var sameCard = buy(sale, "d", "010-5555-5555", "5 Vine Road", "visa");
 
         var related = List.of(first, sameMailbox, samePhone, sameAddress, sameCard);
         await().until(() -> related.stream().allMatch(this::isHeld));
-        var groups = shop.admin.get("/api/events/" + event + "/reviews").expect(200).body();
+        var groups = shop.admin.get("/api/sales/" + sale + "/reviews").expect(200).body();
         assertThat(groups).hasSize(1);
         assertThat(groups.at("/0/shared").toString())
                 .isEqualTo("[\"MAILBOX\",\"PHONE\",\"ADDRESS\",\"CARD\"]");
@@ -207,7 +207,7 @@ class SafeguardsIT {
         shop.admin.post(alone, "packing").expect(200);
 
         shop.admin.post(first, "clearance").expect(204);
-        var latecomer = buy(event, "one", "010-6666-6666", "6 Vine Road", "e");
+        var latecomer = buy(sale, "one", "010-6666-6666", "6 Vine Road", "e");
         await().until(() -> isHeld(latecomer));
         shop.admin.post(first, "shipment", Shop.PARCEL).expect(200);
         assertThat(isHeld(sameMailbox)).isTrue();
@@ -215,9 +215,9 @@ class SafeguardsIT {
 
     @Test
     void an_order_is_held_if_its_address_is_changed_to_that_of_another() {
-        var event = merchant.opened(plan().safeguard("reviewed", true));
-        var first = buy(event, "a", "010-1111-1111", "1 Vine Road", "a");
-        var second = buy(event, "b", "010-2222-2222", "2 Vine Road", "b");
+        var sale = merchant.opened(plan().safeguard("reviewed", true));
+        var first = buy(sale, "a", "010-1111-1111", "1 Vine Road", "a");
+        var second = buy(sale, "b", "010-2222-2222", "2 Vine Road", "b");
         shop.admin.post(second, "clearance").expect(204);
 
         shop.admin
@@ -239,7 +239,7 @@ class SafeguardsIT {
         buy(spring, people.get(3), "+82 10 2222 2222", "2, vine road", "amex");
         var ballot = openBallot();
         people.forEach(it -> enter(ballot, it).expect(202));
-        var path = "/api/events/" + ballot;
+        var path = "/api/sales/" + ballot;
 
         await().untilAsserted(() ->
                 assertThat(related(ballot, "").findValuesAsString("groupSize"))
@@ -257,7 +257,7 @@ class SafeguardsIT {
         assertThat(second.at("/content/1").has("excludedBy")).isTrue();
         shop.admin.get(path + "/reviews").expect(200);
         people.get(0).get(path + "/related-entries").expect(403);
-        shop.admin.get("/api/events/" + spring + "/related-entries").expect(404);
+        shop.admin.get("/api/sales/" + spring + "/related-entries").expect(404);
         shop.admin.post(path + "/cancellation", "{\"message\":\"Corked.\"}").expect(200);
     }
 
@@ -284,7 +284,7 @@ class SafeguardsIT {
 
     private JsonNode related(SaleId ballot, String query) {
         return shop.admin
-                .get("/api/events/" + ballot + "/related-entries" + query)
+                .get("/api/sales/" + ballot + "/related-entries" + query)
                 .expect(200)
                 .body();
     }
@@ -305,7 +305,7 @@ class SafeguardsIT {
         var ballot =
                 new SaleId(
                         UUID.fromString(
-                                shop.admin.post("/api/events", body).expect(201).text("id")));
+                                shop.admin.post("/api/sales", body).expect(201).text("id")));
         merchant.awaitStatus(ballot, "OPEN");
         return ballot;
     }
@@ -314,17 +314,17 @@ class SafeguardsIT {
         return Client.newPerson(port, id -> TestTokens.withMailbox(id, mailbox));
     }
 
-    private OrderId buy(SaleId event, String mailbox, String phone, String street, String card) {
-        return buy(event, withMailbox(mailbox), phone, street, card);
+    private OrderId buy(SaleId sale, String mailbox, String phone, String street, String card) {
+        return buy(sale, withMailbox(mailbox), phone, street, card);
     }
 
-    private OrderId buy(SaleId event, Client customer, String phone, String street, String card) {
+    private OrderId buy(SaleId sale, Client customer, String phone, String street, String card) {
         var order =
                 acceptedOf(
                         customer,
                         new OrderId(
                                 UUID.fromString(
-                                        enter(event, customer).expect(201).text("orderId"))));
+                                        enter(sale, customer).expect(201).text("orderId"))));
         customer.put(
                         "/api/orders/" + order + "/fulfilment",
                         "{\"type\":\"DELIVERY\"," + address(phone, street) + "}")
@@ -351,7 +351,7 @@ class SafeguardsIT {
         return shop.admin.get(order).body().path("hold").asString("").equals("REVIEW");
     }
 
-    private static Answer enter(SaleId event, Client customer) {
-        return customer.post("/api/events/" + event + "/entries");
+    private static Answer enter(SaleId sale, Client customer) {
+        return customer.post("/api/sales/" + sale + "/entries");
     }
 }

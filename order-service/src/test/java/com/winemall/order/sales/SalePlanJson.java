@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The body of a request for a sale event. By default it has ten units and is open for an hour from
+/// The body of a request for a sale. By default it has ten units and is open for an hour from
 /// now on.
 final class SalePlanJson {
 

@@ -168,7 +168,7 @@ class StaffInSalesIT {
         enter(ballot, shop.customer).expect(202);
 
         support.put(rival, REASON).assertProblem(403, CONFLICT);
-        support.put(rival.replace("events/", "events/%20"), REASON).assertProblem(403, CONFLICT);
+        support.put(rival.replace("sales/", "sales/%20"), REASON).assertProblem(403, CONFLICT);
         assertThat(entry(ballot, shop.customer).has("excluded")).isFalse();
 
         support.delete(path(ballot) + "/entries/me").expect(204);
@@ -341,6 +341,6 @@ class StaffInSalesIT {
     }
 
     private static String path(SaleId sale) {
-        return "/api/events/" + sale;
+        return "/api/sales/" + sale;
     }
 }

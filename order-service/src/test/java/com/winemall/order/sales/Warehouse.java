@@ -25,7 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/// Simulates product-service for sale events: answers their commands at once.
+/// Simulates product-service for sales: answers their commands at once.
 final class Warehouse implements AutoCloseable {
 
     static final long LIST_PRICE = 30_000;
@@ -54,15 +54,15 @@ final class Warehouse implements AutoCloseable {
         stock.put(product, units);
     }
 
-    /// Units arrive, and the planned event is told.
-    void receives(SaleId event, int units) {
-        var asked = earmarks(event).getLast();
+    /// Units arrive, and the planned sale is told.
+    void receives(SaleId sale, int units) {
+        var asked = earmarks(sale).getLast();
         stock.merge(asked.productId(), units, Integer::sum);
         answer(asked);
     }
 
-    List<EarmarkStock> earmarks(SaleId event) {
-        return heard(EarmarkStock.class, event).distinct().toList();
+    List<EarmarkStock> earmarks(SaleId sale) {
+        return heard(EarmarkStock.class, sale).distinct().toList();
     }
 
     /// Answers these commands once more.
@@ -76,8 +76,8 @@ final class Warehouse implements AutoCloseable {
         unitsOfTarget = inAll;
     }
 
-    SaleId targetReleaseOf(SaleId event) {
-        return heard(ReturnAllotment.class, event).findAny().orElseThrow().targetReleaseId();
+    SaleId targetReleaseOf(SaleId sale) {
+        return heard(ReturnAllotment.class, sale).findAny().orElseThrow().targetReleaseId();
     }
 
     /// Stops answering.
@@ -85,23 +85,23 @@ final class Warehouse implements AutoCloseable {
         silent = now;
     }
 
-    List<AllotStock> allotments(SaleId event) {
-        return heard(AllotStock.class, event).toList();
+    List<AllotStock> allotments(SaleId sale) {
+        return heard(AllotStock.class, sale).toList();
     }
 
-    List<ReduceAllotment> reductions(SaleId event) {
-        return heard(ReduceAllotment.class, event).distinct().toList();
+    List<ReduceAllotment> reductions(SaleId sale) {
+        return heard(ReduceAllotment.class, sale).distinct().toList();
     }
 
-    boolean isReturned(SaleId event) {
-        return heard(ReturnAllotment.class, event).findAny().isPresent();
+    boolean isReturned(SaleId sale) {
+        return heard(ReturnAllotment.class, sale).findAny().isPresent();
     }
 
-    private <C extends AllotmentCommand> Stream<C> heard(Class<C> type, SaleId event) {
+    private <C extends AllotmentCommand> Stream<C> heard(Class<C> type, SaleId sale) {
         return heard.stream()
                 .filter(type::isInstance)
                 .map(type::cast)
-                .filter(command -> command.saleId().equals(event));
+                .filter(command -> command.saleId().equals(sale));
     }
 
     private void run() {

@@ -42,14 +42,14 @@ class OpeningIT {
     @Test
     void only_staff_can_order_before_the_opening() {
         beginAsANewShop();
-        var event = "/api/events/" + UUID.randomUUID();
+        var sale = "/api/sales/" + UUID.randomUUID();
         var one = "{\"quantity\":1}";
 
         assertThat(
                         List.of(
                                 shop.customer.post("/api/orders", ORDER),
-                                shop.customer.post(event + "/entries", one),
-                                shop.customer.put(event + "/allocation-requests/me", one)))
+                                shop.customer.post(sale + "/entries", one),
+                                shop.customer.put(sale + "/allocation-requests/me", one)))
                 .allSatisfy(
                         answer -> assertThat(answer.expect(409).code()).isEqualTo("SHOP_NOT_OPEN"));
         var trial = shop.admin.post("/api/orders", ORDER).expect(202);

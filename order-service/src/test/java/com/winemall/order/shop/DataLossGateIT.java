@@ -75,7 +75,7 @@ class DataLossGateIT {
     @Test
     void after_a_data_loss_nothing_is_sold_until_an_administrator_resolves_it() {
         var unpaid = "/api/orders/" + shop.paymentRequested();
-        var event = "/api/events/" + UUID.randomUUID();
+        var sale = "/api/sales/" + UUID.randomUUID();
         var one = "{\"quantity\":1}";
 
         jdbc.sql("delete from database_mark").update();
@@ -88,11 +88,11 @@ class DataLossGateIT {
                                 shop.customer.post(
                                         unpaid + "/payment",
                                         "{\"method\":\"CARD\",\"token\":\"tok_ok\"}"),
-                                shop.customer.post(event + "/entries", one),
+                                shop.customer.post(sale + "/entries", one),
                                 shop.admin.post(
-                                        event + "/allocation-requests/" + UUID.randomUUID() + "/grant", one),
+                                        sale + "/allocation-requests/" + UUID.randomUUID() + "/grant", one),
                                 shop.admin.post(
-                                        event + "/allocations/grants",
+                                        sale + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))
                 .allSatisfy(answer ->
                         assertThat(answer.expect(503).code()).isEqualTo("SELLING_STOPPED"));

@@ -46,7 +46,7 @@ class HolidayIT {
 
     @Test
     void no_request_leads_to_a_new_order_until_the_shop_is_opened() {
-        var event = "/api/events/" + UUID.randomUUID();
+        var sale = "/api/sales/" + UUID.randomUUID();
         var one = "{\"quantity\":1}";
         close(now, tomorrow).expect(200);
 
@@ -54,18 +54,18 @@ class HolidayIT {
                         List.of(
                                 shop.customer.post("/api/orders", ORDER),
                                 shop.customer.withKey("a key").post("/api/orders", ORDER),
-                                shop.customer.post(event + "/entries", one),
+                                shop.customer.post(sale + "/entries", one),
                                 shop.admin.post(
-                                        event + "/allocation-requests/" + UUID.randomUUID() + "/grant", one),
+                                        sale + "/allocation-requests/" + UUID.randomUUID() + "/grant", one),
                                 shop.admin.post(
-                                        event + "/allocations/grants",
+                                        sale + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))
                 .allSatisfy(answer -> {
                     assertThat(answer.code()).isEqualTo("SHOP_CLOSED");
                     assertThat(answer.text("until")).isEqualTo(tomorrow.toString());
                     assertThat(answer.text("/message/ko")).isEqualTo("설 연휴");
                 });
-        assertThat(shop.admin.put(event + "/allocation-requests/me", one).code()).isEqualTo("SHOP_CLOSED");
+        assertThat(shop.admin.put(sale + "/allocation-requests/me", one).code()).isEqualTo("SHOP_CLOSED");
 
         shop.admin.delete("/api/closure").expect(204);
         shop.customer.withKey("a key").post("/api/orders", ORDER).expect(202);

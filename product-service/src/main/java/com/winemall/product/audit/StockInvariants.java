@@ -122,7 +122,7 @@ class StockInvariants {
         return new Invariant(
                 AuditRule.ORDER_DRAWS_FROM_ALLOTMENT,
                 """
-                select h.order_id, h.order_id || ' of event ' || h.sale_id || ': ' || h.state
+                select h.order_id, h.order_id || ' of sale ' || h.sale_id || ': ' || h.state
                 from stock_hold h
                 where h.sale_id is not null
                   and (:all or h.sale_id = any(:ids::uuid[]) or h.order_id = any(:ids::uuid[]))

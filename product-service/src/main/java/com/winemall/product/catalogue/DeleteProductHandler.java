@@ -66,7 +66,7 @@ public class DeleteProductHandler {
                         select product_id from stock_allotment where product_id = any(:ids::uuid[]) and state = 'OPEN'
                         """,
                         known)
-                .forEach(id -> outcomes.putIfAbsent(id, Outcome.IN_EVENT));
+                .forEach(id -> outcomes.putIfAbsent(id, Outcome.IN_SALE));
         find(
                         """
                         select product_id from replenishment where product_id = any(:ids::uuid[])
@@ -114,7 +114,7 @@ public class DeleteProductHandler {
         /// The product was ordered. Orders that have ended count too, because their customers still
         /// see the product.
         ORDERED,
-        IN_EVENT,
+        IN_SALE,
         AT_SUPPLIER
     }
 }

@@ -108,7 +108,7 @@ class ProductController {
             summary = "Retrieve a product",
             description =
                     """
-                    A draft is visible only to staff, unless it is or was in a sale event, or is in
+                    A draft is visible only to staff, unless it is or was in a sale, or is in
                     an open or paid order. An unpublished product is excluded from lists, facets,
                     suggestions and countries, and has `forSale: false` and `available: 0`.
                     Publishing it restores the last `forSale` value.
@@ -218,11 +218,11 @@ class ProductController {
                     `region` and `grapes` with `null`, `""` and `[]`. `priceBefore: null` stops
                     showing a price cut. A new barcode must have a valid check digit.
 
-                    `forSale: false` rejects new orders immediately, except through sale events.
+                    `forSale: false` rejects new orders immediately, except through sales.
                     Existing orders continue; `openOrders` lists those that are unpaid, backordered
                     or unshipped.
 
-                    If the product is in a sale event or an order, even a shipped one, changing
+                    If the product is in a sale or an order, even a shipped one, changing
                     `vintage`, `bottleMl` or `packSize` returns `PRODUCT_OFFERED_OR_ORDERED` with
                     the affected `fields`. A missing vintage can always be added.
                     """)
@@ -301,14 +301,14 @@ class ProductController {
             description =
                     """
                     Deletes the product with its stock and ledger. It must never have been ordered
-                    and must not be in a sale event. Returns `PRODUCT_AT_FACTORY` if it was
+                    and must not be in a sale. Returns `PRODUCT_AT_FACTORY` if it was
                     requested from or delivered by the supplier.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "404 PRODUCT_NOT_FOUND",
         "409 PRODUCT_AT_FACTORY",
-        "409 PRODUCT_IN_EVENT",
+        "409 PRODUCT_IN_SALE",
         "409 PRODUCT_ORDERED"
     })
     @DeleteMapping("/{id}")
@@ -320,9 +320,9 @@ class ProductController {
             case ORDERED ->
                     throw new ProblemException(
                             ProductProblem.PRODUCT_ORDERED, "Archive it instead");
-            case IN_EVENT ->
+            case IN_SALE ->
                     throw new ProblemException(
-                            ProductProblem.PRODUCT_IN_EVENT, "Delete the sale event first");
+                            ProductProblem.PRODUCT_IN_SALE, "Delete the sale first");
             case AT_SUPPLIER ->
                     throw new ProblemException(
                             ProductProblem.PRODUCT_AT_FACTORY, "Archive it instead");

@@ -107,7 +107,7 @@ class ImportReversal {
         return switch (outcome) {
             case DELETED, UNKNOWN_PRODUCT -> Optional.empty();
             case ORDERED -> Optional.of(Reason.ORDERED);
-            case IN_EVENT -> Optional.of(Reason.IN_SALE);
+            case IN_SALE -> Optional.of(Reason.IN_SALE);
             case AT_SUPPLIER -> Optional.of(Reason.REORDERED);
         };
     }

@@ -137,7 +137,7 @@ class PriceChangeController {
                     """
                     Kept and skipped products come first, followed by the largest percentage
                     changes. `currentPrice` and `status` are absent if the wine was deleted.
-                    `inSale` is true if the product is in a scheduled or open sale event. The
+                    `inSale` is true if the product is in a scheduled or open sale. The
                     `outcome` is one of these:
 
                     - `PLANNED`, `APPLIED` and `UNDONE`: the line has the same status as the price
@@ -165,7 +165,7 @@ class PriceChangeController {
                     Atomically reprices every product whose price and size still match the preview.
                     A retry has no effect, even after an undo.
 
-                    As with `PATCH /api/products/{id}`, orders and open sale events keep their
+                    As with `PATCH /api/products/{id}`, orders and open sales keep their
                     prices, and `priceBefore` shows a price cut.
                     """)
     @RolesAllowed("ADMIN")

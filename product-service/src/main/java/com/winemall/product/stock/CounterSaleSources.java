@@ -29,17 +29,17 @@ public record CounterSaleSources(
         var offers =
                 sales.stream()
                         .map(it ->
-                                new FromSale(items.offerOf(it.eventId), it.quantity, it.promised))
+                                new FromSale(items.offerOf(it.saleId), it.quantity, it.promised))
                         .toList();
         return new CounterSaleSources(free, offers, unpaidOrders, paidOrders, unknown);
     }
 
     /// The units taken from a release or allocation.
     ///
-    /// @param eventId the sale ID
+    /// @param saleId the sale ID
     /// @param quantity the number of units taken
     /// @param promised whether the units were assigned to customers on an allocation list
-    public record FromSale(SaleId eventId, int quantity, boolean promised) {}
+    public record FromSale(SaleId saleId, int quantity, boolean promised) {}
 
     /// The units taken from an order.
     ///

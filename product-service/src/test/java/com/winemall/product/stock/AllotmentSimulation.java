@@ -28,13 +28,13 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Sale events, ordinary orders and backorders compete for a few bottles. Commands are repeated,
+/// Sales, ordinary orders and backorders compete for a few bottles. Commands are repeated,
 /// late, or arrive after their compensation. [StockBatch] has to give the same answers as the
 /// simple model [NaiveStock]. `-Dwinemall.simulation.seeds=100000` tries more seeds,
 /// `-Dwinemall.simulation.first=…` others.
 class AllotmentSimulation {
 
-    static final long EVENT_PRICE = 19_000;
+    static final long SALE_PRICE = 19_000;
 
     private static final long SEEDS = Long.getLong("winemall.simulation.seeds", 500);
     private static final long FIRST = Long.getLong("winemall.simulation.first", 1);
@@ -42,7 +42,7 @@ class AllotmentSimulation {
     private static final int POLLS = 25;
     private static final int COMMANDS_MAX = 5;
     private static final int WINES = 2;
-    private static final int EVENTS = 3;
+    private static final int SALES = 3;
     private static final int ORDERS = 12;
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
 
@@ -70,8 +70,8 @@ class AllotmentSimulation {
                         "AllotmentReduced by some",
                         "AllotmentReturned",
                         "AllotmentReturned with a rest",
-                        "StockReserved of an event",
-                        "StockRejected of an event",
+                        "StockReserved of a sale",
+                        "StockRejected of a sale",
                         "StockReserved",
                         "StockRejected",
                         "StockAwaited",
@@ -149,9 +149,9 @@ class AllotmentSimulation {
             Message answer;
             Message expected;
             switch (command) {
-                case AllotmentCommand ofEvent -> {
-                    answer = batch.handle(ofEvent);
-                    expected = naive.handle(ofEvent, now);
+                case AllotmentCommand ofSale -> {
+                    answer = batch.handle(ofSale);
+                    expected = naive.handle(ofSale, now);
                 }
                 case StockCommand ofOrder -> {
                     answer = batch.handle(ofOrder);
@@ -170,12 +170,12 @@ class AllotmentSimulation {
 
         private ProductCommand aCommand() {
             if (random.nextInt(4) == 0) {
-                var event = event(random.nextInt(EVENTS));
+                var sale = sale(random.nextInt(SALES));
                 return switch (random.nextInt(8)) {
-                    case 0 -> Asked.returnAllotment(event);
-                    case 1 -> Asked.returnAllotment(event, 1 + random.nextInt(2));
-                    case 2, 3 -> Asked.reduce(event, random.nextInt(3), random.nextInt(3));
-                    default -> aTry(event);
+                    case 0 -> Asked.returnAllotment(sale);
+                    case 1 -> Asked.returnAllotment(sale, 1 + random.nextInt(2));
+                    case 2, 3 -> Asked.reduce(sale, random.nextInt(3), random.nextInt(3));
+                    default -> aTry(sale);
                 };
             }
             var order = orders.get(random.nextInt(ORDERS));
@@ -194,14 +194,14 @@ class AllotmentSimulation {
         }
 
         /// The first request is often too large; the next one is smaller.
-        private AllotStock aTry(SaleId event) {
+        private AllotStock aTry(SaleId sale) {
             int attempt = 1 + random.nextInt(3);
-            return Asked.allot(event, wineOf(event), 7 - 2 * attempt, EVENT_PRICE, attempt);
+            return Asked.allot(sale, wineOf(sale), 7 - 2 * attempt, SALE_PRICE, attempt);
         }
 
         private ReserveStock order(int number) {
             var id = new OrderId(new UUID(seed, number));
-            var event = event(random.nextInt(EVENTS));
+            var sale = sale(random.nextInt(SALES));
             int quantity = 1 + random.nextInt(3);
             return switch (random.nextInt(8)) {
                 case 0 -> Asked.reserve(id, null, new OrderLine(wine(number % WINES), quantity));
@@ -211,11 +211,11 @@ class AllotmentSimulation {
                                 null,
                                 NOON.plusSeconds(random.nextInt(3_000)),
                                 new OrderLine(wine(number % WINES), quantity));
-                case 3 -> Asked.reserve(id, event, new OrderLine(wine(number % WINES), quantity));
+                case 3 -> Asked.reserve(id, sale, new OrderLine(wine(number % WINES), quantity));
                 case 4 ->
                         Asked.reserveOrBackorder(
-                                id, event, Instant.MAX, new OrderLine(wineOf(event), quantity));
-                default -> Asked.reserve(id, event, new OrderLine(wineOf(event), quantity));
+                                id, sale, Instant.MAX, new OrderLine(wineOf(sale), quantity));
+                default -> Asked.reserve(id, sale, new OrderLine(wineOf(sale), quantity));
             };
         }
 
@@ -235,12 +235,12 @@ class AllotmentSimulation {
 
         private void notice(ProductCommand command, Message answer) {
             var what = answer.getClass().getSimpleName();
-            boolean ofEvent = command instanceof ReserveStock reserve && reserve.saleId() != null;
+            boolean ofSale = command instanceof ReserveStock reserve && reserve.saleId() != null;
             boolean withRest = answer instanceof AllotmentReturned back && back.quantity() > 0;
             if (answer instanceof AllotmentReduced reduced && reduced.quantity() > 0) {
                 happened.add(what + " by some");
             }
-            happened.add(what + (ofEvent ? " of an event" : "") + (withRest ? " with a rest" : ""));
+            happened.add(what + (ofSale ? " of a sale" : "") + (withRest ? " with a rest" : ""));
         }
 
         private String tell() {
@@ -258,11 +258,11 @@ class AllotmentSimulation {
         return new ProductId(new UUID(0, number + 1));
     }
 
-    private static SaleId event(int number) {
+    private static SaleId sale(int number) {
         return new SaleId(new UUID(7, number));
     }
 
-    private static ProductId wineOf(SaleId event) {
-        return wine((int) event.value().getLeastSignificantBits() % WINES);
+    private static ProductId wineOf(SaleId sale) {
+        return wine((int) sale.value().getLeastSignificantBits() % WINES);
     }
 }

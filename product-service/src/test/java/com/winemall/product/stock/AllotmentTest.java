@@ -48,9 +48,9 @@ class AllotmentTest {
     private static final ProductId ALMAVIVA = new ProductId(new UUID(0, 1));
     private static final ProductId BAROLO = new ProductId(new UUID(0, 2));
     private static final ProductId NO_SUCH_WINE = new ProductId(new UUID(0, 9));
-    private static final SaleId EVENT = new SaleId(new UUID(7, 1));
-    private static final SaleId OTHER_EVENT = new SaleId(new UUID(7, 2));
-    private static final long EVENT_PRICE = 19_000;
+    private static final SaleId SALE = new SaleId(new UUID(7, 1));
+    private static final SaleId OTHER_SALE = new SaleId(new UUID(7, 2));
+    private static final long SALE_PRICE = 19_000;
 
     private final RememberedStocks stocks = new RememberedStocks();
 
@@ -61,7 +61,7 @@ class AllotmentTest {
     @Test
     void broken_units_leave_the_stock_without_reaching_the_backorders() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
+        allot(SALE, ALMAVIVA, 6);
         handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
 
         assertThat(List.of(reduce(0, 2), reduce(0, 2), reduce(0, 1))).containsOnly(2);
@@ -77,10 +77,10 @@ class AllotmentTest {
     @Test
     void a_late_request_for_the_old_quantity_does_not_take_the_units_again() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
+        allot(SALE, ALMAVIVA, 6);
         reduce(2, 0);
 
-        assertThat(allot(EVENT, ALMAVIVA, 6)).isEqualTo(allotted(EVENT, 1, 6));
+        assertThat(allot(SALE, ALMAVIVA, 6)).isEqualTo(allotted(SALE, 1, 6));
 
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(2);
     }
@@ -88,9 +88,9 @@ class AllotmentTest {
     @Test
     void an_end_that_overtakes_the_write_off_does_not_sell_the_broken_units() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
+        allot(SALE, ALMAVIVA, 6);
 
-        stocks.inOneTransaction(now, batch -> List.of(batch.handle(returnAllotment(EVENT, 2))));
+        stocks.inOneTransaction(now, batch -> List.of(batch.handle(returnAllotment(SALE, 2))));
         reduce(0, 2);
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(4);
@@ -102,24 +102,24 @@ class AllotmentTest {
         var replies =
                 stocks.inOneTransaction(
                         now,
-                        batch -> List.of(batch.handle(Asked.reduce(EVENT, givenBack, writtenOff))));
+                        batch -> List.of(batch.handle(Asked.reduce(SALE, givenBack, writtenOff))));
         return ((AllotmentReduced) replies.getFirst()).quantity();
     }
 
     // Planning.
 
     @Test
-    void a_planned_event_has_its_units_and_opens_with_them() {
+    void a_planned_sale_has_its_units_and_opens_with_them() {
         stocks.put(ALMAVIVA, 10);
 
         assertThat(earmark(ALMAVIVA, 8, 1)).isEqualTo(8);
 
         assertThat(handle(reserve(order(1), null, units(ALMAVIVA, 3))))
                 .isInstanceOf(StockRejected.class);
-        assertThat(handle(reserve(order(2), EVENT, units(ALMAVIVA, 1))))
+        assertThat(handle(reserve(order(2), SALE, units(ALMAVIVA, 1))))
                 .isInstanceOf(StockRejected.class);
-        assertThat(allot(OTHER_EVENT, ALMAVIVA, 3)).isEqualTo(rejected(OTHER_EVENT, 1, 3, 2));
-        assertThat(allot(EVENT, ALMAVIVA, 8)).isEqualTo(allotted(EVENT, 1, 8));
+        assertThat(allot(OTHER_SALE, ALMAVIVA, 3)).isEqualTo(rejected(OTHER_SALE, 1, 3, 2));
+        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(allotted(SALE, 1, 8));
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(2);
     }
 
@@ -157,7 +157,7 @@ class AllotmentTest {
     }
 
     @Test
-    void an_event_sells_a_wine_that_is_off_sale() {
+    void a_sale_sells_a_wine_that_is_off_sale() {
         stocks.put(ALMAVIVA, 10);
         stocks.inOneTransaction(
                 now,
@@ -167,9 +167,9 @@ class AllotmentTest {
                 });
 
         assertThat(earmark(ALMAVIVA, 8, 1)).isEqualTo(8);
-        assertThat(allot(EVENT, ALMAVIVA, 8)).isEqualTo(allotted(EVENT, 1, 8));
+        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(allotted(SALE, 1, 8));
 
-        assertThat(handle(reserve(order(1), EVENT, units(ALMAVIVA, 1))))
+        assertThat(handle(reserve(order(1), SALE, units(ALMAVIVA, 1))))
                 .isInstanceOf(StockReserved.class);
         assertThat(handle(reserve(order(2), null, units(ALMAVIVA, 1))))
                 .isInstanceOf(StockRejected.class);
@@ -178,11 +178,11 @@ class AllotmentTest {
     @Test
     void an_open_allotment_grows_once_by_all_that_is_asked_or_not_at_all() {
         stocks.put(ALMAVIVA, 10);
-        allot(EVENT, ALMAVIVA, 6);
+        allot(SALE, ALMAVIVA, 6);
 
-        assertThat(allot(EVENT, ALMAVIVA, 11, 2)).isEqualTo(rejected(EVENT, 2, 11, 10));
-        assertThat(allot(EVENT, ALMAVIVA, 9, 3)).isEqualTo(allotted(EVENT, 3, 9));
-        assertThat(allot(EVENT, ALMAVIVA, 9, 3)).isEqualTo(allotted(EVENT, 3, 9));
+        assertThat(allot(SALE, ALMAVIVA, 11, 2)).isEqualTo(rejected(SALE, 2, 11, 10));
+        assertThat(allot(SALE, ALMAVIVA, 9, 3)).isEqualTo(allotted(SALE, 3, 9));
+        assertThat(allot(SALE, ALMAVIVA, 9, 3)).isEqualTo(allotted(SALE, 3, 9));
 
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(9);
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(1);
@@ -194,9 +194,9 @@ class AllotmentTest {
     void allotted_units_are_held_and_no_longer_for_sale() {
         stocks.put(ALMAVIVA, 10);
 
-        var reply = allot(EVENT, ALMAVIVA, 8);
+        var reply = allot(SALE, ALMAVIVA, 8);
 
-        assertThat(reply).isEqualTo(allotted(EVENT, 1, 8));
+        assertThat(reply).isEqualTo(allotted(SALE, 1, 8));
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(8);
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(2);
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(8);
@@ -212,16 +212,16 @@ class AllotmentTest {
     }
 
     @Test
-    void an_event_without_a_price_sells_at_the_list_price() {
+    void a_sale_without_a_price_sells_at_the_list_price() {
         stocks.put(ALMAVIVA, 10);
 
-        var reply = handle(Asked.allot(EVENT, ALMAVIVA, 8, null, 1));
+        var reply = handle(Asked.allot(SALE, ALMAVIVA, 8, null, 1));
 
         assertThat(reply)
                 .isEqualTo(
                         new StockAllotted(
                                 reply.commandId(),
-                                EVENT,
+                                SALE,
                                 8,
                                 RememberedStocks.PRICE,
                                 RememberedStocks.TITLE,
@@ -233,74 +233,74 @@ class AllotmentTest {
         stocks.put(ALMAVIVA, 10);
         handle(reserve(order(1), null, units(ALMAVIVA, 3)));
 
-        var reply = allot(EVENT, ALMAVIVA, 8);
+        var reply = allot(SALE, ALMAVIVA, 8);
 
-        assertThat(reply).isEqualTo(rejected(EVENT, 1, 8, 7));
+        assertThat(reply).isEqualTo(rejected(SALE, 1, 8, 7));
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(3);
     }
 
     @Test
-    void an_event_does_not_get_units_kept_for_the_backorders() {
+    void a_sale_does_not_get_units_kept_for_the_backorders() {
         stocks.put(ALMAVIVA, 3);
         handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 6)));
         receive(ALMAVIVA, 2);
 
-        assertThat(allot(EVENT, ALMAVIVA, 4)).isEqualTo(rejected(EVENT, 1, 4, 3));
+        assertThat(allot(SALE, ALMAVIVA, 4)).isEqualTo(rejected(SALE, 1, 4, 3));
     }
 
     @Test
     void nothing_can_be_allotted_of_an_unknown_wine() {
-        assertThat(allot(EVENT, NO_SUCH_WINE, 1)).isEqualTo(rejected(EVENT, 1, 1, 0));
+        assertThat(allot(SALE, NO_SUCH_WINE, 1)).isEqualTo(rejected(SALE, 1, 1, 0));
     }
 
     @Test
     void a_repeated_request_gets_the_same_answer_and_no_more_units() {
         stocks.put(ALMAVIVA, 10);
-        var first = allot(EVENT, ALMAVIVA, 8);
+        var first = allot(SALE, ALMAVIVA, 8);
 
-        assertThat(allot(EVENT, ALMAVIVA, 8)).isEqualTo(first);
+        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(first);
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(8);
-        handle(returnAllotment(EVENT));
-        assertThat(allot(EVENT, ALMAVIVA, 8)).as("when it is over").isEqualTo(first);
+        handle(returnAllotment(SALE));
+        assertThat(allot(SALE, ALMAVIVA, 8)).as("when it is over").isEqualTo(first);
         assertThat(stocks.stock(ALMAVIVA).held()).isZero();
     }
 
     @Test
     void a_refusal_is_repeated_and_a_retry_is_a_new_request() {
         stocks.put(ALMAVIVA, 5);
-        var refused = allot(EVENT, ALMAVIVA, 8);
+        var refused = allot(SALE, ALMAVIVA, 8);
         receive(ALMAVIVA, 5);
 
-        assertThat(allot(EVENT, ALMAVIVA, 8)).isEqualTo(refused);
-        assertThat(allot(EVENT, ALMAVIVA, 8, 2)).isEqualTo(allotted(EVENT, 2, 8));
-        assertThat(allot(EVENT, ALMAVIVA, 8)).as("a late one").isEqualTo(refused);
+        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(refused);
+        assertThat(allot(SALE, ALMAVIVA, 8, 2)).isEqualTo(allotted(SALE, 2, 8));
+        assertThat(allot(SALE, ALMAVIVA, 8)).as("a late one").isEqualTo(refused);
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(8);
     }
 
     @Test
-    void an_event_has_at_most_one_allotment() {
+    void a_sale_has_at_most_one_allotment() {
         stocks.put(ALMAVIVA, 20);
-        allot(EVENT, ALMAVIVA, 8);
+        allot(SALE, ALMAVIVA, 8);
 
-        assertThat(allot(EVENT, ALMAVIVA, 8, 2)).isEqualTo(allotted(EVENT, 2, 8));
+        assertThat(allot(SALE, ALMAVIVA, 8, 2)).isEqualTo(allotted(SALE, 2, 8));
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(8);
     }
 
     // Drawing.
 
     @Test
-    void an_order_of_an_event_gets_units_of_the_allotment_at_its_price() {
+    void an_order_of_a_sale_gets_units_of_the_allotment_at_its_price() {
         stocks.put(ALMAVIVA, 10);
-        allot(EVENT, ALMAVIVA, 8);
+        allot(SALE, ALMAVIVA, 8);
 
-        var reply = handle(reserve(order(1), EVENT, units(ALMAVIVA, 3)));
+        var reply = handle(reserve(order(1), SALE, units(ALMAVIVA, 3)));
 
         assertThat(reply)
                 .isEqualTo(
                         new StockReserved(
                                 reply.commandId(),
                                 order(1),
-                                List.of(line(ALMAVIVA, EVENT_PRICE, 3)),
+                                List.of(line(ALMAVIVA, SALE_PRICE, 3)),
                                 false,
                                 NOON.plus(HOLD)));
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(5);
@@ -311,63 +311,63 @@ class AllotmentTest {
     @Test
     void a_reservation_delivered_twice_draws_once() {
         stocks.put(ALMAVIVA, 10);
-        allot(EVENT, ALMAVIVA, 8);
-        var first = handle(reserve(order(1), EVENT, units(ALMAVIVA, 3)));
+        allot(SALE, ALMAVIVA, 8);
+        var first = handle(reserve(order(1), SALE, units(ALMAVIVA, 3)));
 
-        assertThat(handle(reserve(order(1), EVENT, units(ALMAVIVA, 3)))).isEqualTo(first);
+        assertThat(handle(reserve(order(1), SALE, units(ALMAVIVA, 3)))).isEqualTo(first);
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(5);
     }
 
     @Test
-    void more_units_than_the_event_has_are_refused_although_others_are_in_stock() {
+    void more_units_than_the_sale_has_are_refused_although_others_are_in_stock() {
         stocks.put(ALMAVIVA, 100);
-        allot(EVENT, ALMAVIVA, 2);
+        allot(SALE, ALMAVIVA, 2);
 
-        var reply = handle(reserve(order(1), EVENT, units(ALMAVIVA, 3)));
+        var reply = handle(reserve(order(1), SALE, units(ALMAVIVA, 3)));
 
         assertThat(reply).isEqualTo(stockOut(order(1), shortage(ALMAVIVA, 3, 2)));
     }
 
     @Test
-    void an_order_of_an_event_is_not_backordered() {
+    void an_order_of_a_sale_is_not_backordered() {
         stocks.put(ALMAVIVA, 100);
-        allot(EVENT, ALMAVIVA, 2);
+        allot(SALE, ALMAVIVA, 2);
 
-        var reply = handle(reserveOrBackorder(order(1), EVENT, TOMORROW, units(ALMAVIVA, 3)));
+        var reply = handle(reserveOrBackorder(order(1), SALE, TOMORROW, units(ALMAVIVA, 3)));
 
         assertThat(reply).isEqualTo(stockOut(order(1), shortage(ALMAVIVA, 3, 2)));
         assertThat(stocks.stock(ALMAVIVA).waiting()).isZero();
     }
 
     @Test
-    void an_order_of_an_event_gets_only_the_events_product() {
+    void an_order_of_a_sale_gets_only_the_sales_product() {
         stocks.put(ALMAVIVA, 10);
         stocks.put(BAROLO, 10);
-        allot(EVENT, ALMAVIVA, 8);
+        allot(SALE, ALMAVIVA, 8);
 
-        assertThat(handle(reserve(order(1), EVENT, units(BAROLO, 1))))
+        assertThat(handle(reserve(order(1), SALE, units(BAROLO, 1))))
                 .isEqualTo(stockOut(order(1), shortage(BAROLO, 1, 0)));
-        assertThat(handle(reserve(order(2), EVENT, units(ALMAVIVA, 1), units(BAROLO, 1))))
+        assertThat(handle(reserve(order(2), SALE, units(ALMAVIVA, 1), units(BAROLO, 1))))
                 .isEqualTo(stockOut(order(2), shortage(BAROLO, 1, 0)));
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(8);
     }
 
     @Test
-    void an_unknown_or_ended_event_has_no_units() {
+    void an_unknown_or_ended_sale_has_no_units() {
         stocks.put(ALMAVIVA, 10);
-        allot(EVENT, ALMAVIVA, 8);
-        handle(returnAllotment(EVENT));
+        allot(SALE, ALMAVIVA, 8);
+        handle(returnAllotment(SALE));
 
-        assertThat(handle(reserve(order(1), EVENT, units(ALMAVIVA, 1))))
+        assertThat(handle(reserve(order(1), SALE, units(ALMAVIVA, 1))))
                 .isEqualTo(stockOut(order(1), shortage(ALMAVIVA, 1, 0)));
-        assertThat(handle(reserve(order(2), OTHER_EVENT, units(ALMAVIVA, 1))))
+        assertThat(handle(reserve(order(2), OTHER_SALE, units(ALMAVIVA, 1))))
                 .isEqualTo(stockOut(order(2), shortage(ALMAVIVA, 1, 0)));
     }
 
     @Test
     void a_poll_of_orders_changes_the_allotment_once_and_not_the_stock() {
         stocks.put(ALMAVIVA, 10);
-        allot(EVENT, ALMAVIVA, 3);
+        allot(SALE, ALMAVIVA, 3);
 
         stocks.inOneTransaction(
                 now,
@@ -376,7 +376,7 @@ class AllotmentTest {
                             IntStream.rangeClosed(1, 5)
                                     .mapToObj(i ->
                                             batch.handle(
-                                                    reserve(order(i), EVENT, units(ALMAVIVA, 1))))
+                                                    reserve(order(i), SALE, units(ALMAVIVA, 1))))
                                     .toList();
                     assertThat(replies.subList(0, 3)).allMatch(StockReserved.class::isInstance);
                     assertThat(replies.subList(3, 5)).allMatch(StockRejected.class::isInstance);
@@ -387,10 +387,10 @@ class AllotmentTest {
     }
 
     @Test
-    void sold_units_of_an_event_leave_the_stock() {
+    void sold_units_of_a_sale_leave_the_stock() {
         stocks.put(ALMAVIVA, 10);
-        allot(EVENT, ALMAVIVA, 8);
-        handle(reserve(order(1), EVENT, units(ALMAVIVA, 3)));
+        allot(SALE, ALMAVIVA, 8);
+        handle(reserve(order(1), SALE, units(ALMAVIVA, 3)));
 
         assertThat(handle(commit(order(1), units(ALMAVIVA, 3)))).isInstanceOf(StockCommitted.class);
 
@@ -402,12 +402,12 @@ class AllotmentTest {
     // Returned units.
 
     @Test
-    void returned_units_go_back_to_their_event() {
+    void returned_units_go_back_to_their_sale() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
-        handle(reserve(order(1), EVENT, units(ALMAVIVA, 1)));
-        handle(reserve(order(2), EVENT, units(ALMAVIVA, 2)));
-        handle(reserve(order(3), EVENT, units(ALMAVIVA, 3)));
+        allot(SALE, ALMAVIVA, 6);
+        handle(reserve(order(1), SALE, units(ALMAVIVA, 1)));
+        handle(reserve(order(2), SALE, units(ALMAVIVA, 2)));
+        handle(reserve(order(3), SALE, units(ALMAVIVA, 3)));
         handle(reserveOrBackorder(order(4), null, TOMORROW, units(ALMAVIVA, 1)));
         handle(commit(order(2), units(ALMAVIVA, 2)));
 
@@ -425,15 +425,15 @@ class AllotmentTest {
         assertThat(stocks.events())
                 .as("nor for general sale")
                 .noneMatch(StockReplenished.class::isInstance);
-        assertThat(handle(reserve(order(5), EVENT, units(ALMAVIVA, 6))))
+        assertThat(handle(reserve(order(5), SALE, units(ALMAVIVA, 6))))
                 .isInstanceOf(StockReserved.class);
     }
 
     @Test
     void units_released_twice_come_back_once() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
-        handle(reserve(order(1), EVENT, units(ALMAVIVA, 2)));
+        allot(SALE, ALMAVIVA, 6);
+        handle(reserve(order(1), SALE, units(ALMAVIVA, 2)));
 
         handle(release(order(1), units(ALMAVIVA, 2)));
         handle(release(order(1), units(ALMAVIVA, 2)));
@@ -444,11 +444,11 @@ class AllotmentTest {
     @Test
     void units_of_an_expired_hold_can_be_reserved_in_the_same_transaction() {
         stocks.put(ALMAVIVA, 1);
-        allot(EVENT, ALMAVIVA, 1);
-        handle(reserve(order(1), EVENT, units(ALMAVIVA, 1)));
+        allot(SALE, ALMAVIVA, 1);
+        handle(reserve(order(1), SALE, units(ALMAVIVA, 1)));
         now = NOON.plus(HOLD);
 
-        assertThat(handle(reserve(order(2), EVENT, units(ALMAVIVA, 1))))
+        assertThat(handle(reserve(order(2), SALE, units(ALMAVIVA, 1))))
                 .isInstanceOf(StockReserved.class);
         assertThat(handle(commit(order(1), units(ALMAVIVA, 1)))).isInstanceOf(StockLost.class);
     }
@@ -456,10 +456,10 @@ class AllotmentTest {
     @Test
     void a_release_before_its_reservation_changes_no_allotment() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
+        allot(SALE, ALMAVIVA, 6);
 
         handle(release(order(1), units(ALMAVIVA, 2)));
-        handle(reserve(order(1), EVENT, units(ALMAVIVA, 2)));
+        handle(reserve(order(1), SALE, units(ALMAVIVA, 2)));
 
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(6);
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(6);
@@ -468,15 +468,15 @@ class AllotmentTest {
     // Returning the allotment.
 
     @Test
-    void the_rest_of_a_closed_event_goes_to_the_backorders_first_and_then_on_sale() {
+    void the_rest_of_a_closed_sale_goes_to_the_backorders_first_and_then_on_sale() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
-        handle(reserve(order(1), EVENT, units(ALMAVIVA, 1)));
+        allot(SALE, ALMAVIVA, 6);
+        handle(reserve(order(1), SALE, units(ALMAVIVA, 1)));
         handle(reserveOrBackorder(order(2), null, TOMORROW, units(ALMAVIVA, 2)));
 
-        var reply = handle(returnAllotment(EVENT));
+        var reply = handle(returnAllotment(SALE));
 
-        assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), EVENT, 5));
+        assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), SALE, 5));
         assertThat(stocks.announcements())
                 .extracting(StockReply::orderId)
                 .containsExactly(order(2));
@@ -487,22 +487,22 @@ class AllotmentTest {
     @Test
     void returning_an_allotment_twice_has_one_effect_and_the_same_answer() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
-        var first = handle(returnAllotment(EVENT));
+        allot(SALE, ALMAVIVA, 6);
+        var first = handle(returnAllotment(SALE));
         handle(reserve(order(1), null, units(ALMAVIVA, 4)));
 
-        assertThat(handle(returnAllotment(EVENT))).isEqualTo(first);
+        assertThat(handle(returnAllotment(SALE))).isEqualTo(first);
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(4);
     }
 
     @Test
-    void orders_of_an_ended_event_keep_their_units() {
+    void orders_of_an_ended_sale_keep_their_units() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
-        handle(reserve(order(1), EVENT, units(ALMAVIVA, 1)));
-        handle(reserve(order(2), EVENT, units(ALMAVIVA, 2)));
-        handle(reserve(order(3), EVENT, units(ALMAVIVA, 3)));
-        handle(returnAllotment(EVENT));
+        allot(SALE, ALMAVIVA, 6);
+        handle(reserve(order(1), SALE, units(ALMAVIVA, 1)));
+        handle(reserve(order(2), SALE, units(ALMAVIVA, 2)));
+        handle(reserve(order(3), SALE, units(ALMAVIVA, 3)));
+        handle(returnAllotment(SALE));
         assertThat(stocks.stock(ALMAVIVA).held()).isEqualTo(6);
 
         handle(release(order(1), units(ALMAVIVA, 1)));
@@ -519,13 +519,13 @@ class AllotmentTest {
     @Test
     void units_of_holds_that_expired_before_the_end_are_returned_with_the_rest() {
         stocks.put(ALMAVIVA, 6);
-        allot(EVENT, ALMAVIVA, 6);
-        handle(reserve(order(1), EVENT, units(ALMAVIVA, 2)));
+        allot(SALE, ALMAVIVA, 6);
+        handle(reserve(order(1), SALE, units(ALMAVIVA, 2)));
         now = NOON.plus(HOLD);
 
-        var reply = handle(returnAllotment(EVENT));
+        var reply = handle(returnAllotment(SALE));
 
-        assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), EVENT, 6));
+        assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), SALE, 6));
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(6);
     }
 
@@ -533,46 +533,46 @@ class AllotmentTest {
     void an_allotment_after_its_return_is_refused() {
         stocks.put(ALMAVIVA, 10);
 
-        var reply = handle(returnAllotment(EVENT));
+        var reply = handle(returnAllotment(SALE));
 
-        assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), EVENT, 0));
-        assertThat(allot(EVENT, ALMAVIVA, 8)).isEqualTo(rejected(EVENT, 1, 8, 0));
-        assertThat(handle(returnAllotment(EVENT))).isEqualTo(reply);
+        assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), SALE, 0));
+        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(rejected(SALE, 1, 8, 0));
+        assertThat(handle(returnAllotment(SALE))).isEqualTo(reply);
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(10);
     }
 
     @Test
-    void an_ended_event_gets_no_units() {
+    void an_ended_sale_gets_no_units() {
         stocks.put(ALMAVIVA, 10);
-        allot(EVENT, ALMAVIVA, 8);
-        handle(returnAllotment(EVENT));
+        allot(SALE, ALMAVIVA, 8);
+        handle(returnAllotment(SALE));
 
-        assertThat(allot(EVENT, ALMAVIVA, 8, 2)).isEqualTo(rejected(EVENT, 2, 8, 0));
+        assertThat(allot(SALE, ALMAVIVA, 8, 2)).isEqualTo(rejected(SALE, 2, 8, 0));
         assertThat(stocks.stock(ALMAVIVA).held()).isZero();
     }
 
     @Test
-    void an_event_that_never_got_units_returns_none_and_its_refusal_stays() {
+    void a_sale_that_never_got_units_returns_none_and_its_refusal_stays() {
         stocks.put(ALMAVIVA, 5);
-        var refused = allot(EVENT, ALMAVIVA, 8);
+        var refused = allot(SALE, ALMAVIVA, 8);
 
-        var reply = handle(returnAllotment(EVENT));
+        var reply = handle(returnAllotment(SALE));
 
-        assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), EVENT, 0));
-        assertThat(allot(EVENT, ALMAVIVA, 8)).isEqualTo(refused);
-        assertThat(allot(EVENT, ALMAVIVA, 3, 2)).isEqualTo(rejected(EVENT, 2, 3, 0));
+        assertThat(reply).isEqualTo(new AllotmentReturned(reply.commandId(), SALE, 0));
+        assertThat(allot(SALE, ALMAVIVA, 8)).isEqualTo(refused);
+        assertThat(allot(SALE, ALMAVIVA, 3, 2)).isEqualTo(rejected(SALE, 2, 3, 0));
     }
 
     @Test
-    void events_of_one_wine_do_not_touch_each_others_units() {
+    void sales_of_one_wine_do_not_touch_each_others_units() {
         stocks.put(ALMAVIVA, 10);
-        allot(EVENT, ALMAVIVA, 4);
-        allot(OTHER_EVENT, ALMAVIVA, 5);
-        handle(reserve(order(1), EVENT, units(ALMAVIVA, 4)));
+        allot(SALE, ALMAVIVA, 4);
+        allot(OTHER_SALE, ALMAVIVA, 5);
+        handle(reserve(order(1), SALE, units(ALMAVIVA, 4)));
 
-        assertThat(handle(reserve(order(2), EVENT, units(ALMAVIVA, 1))))
+        assertThat(handle(reserve(order(2), SALE, units(ALMAVIVA, 1))))
                 .isEqualTo(stockOut(order(2), shortage(ALMAVIVA, 1, 0)));
-        handle(returnAllotment(EVENT));
+        handle(returnAllotment(SALE));
         handle(release(order(1), units(ALMAVIVA, 4)));
 
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(5);
@@ -581,17 +581,17 @@ class AllotmentTest {
 
     // Given, when.
 
-    /// @return the units that the event has
+    /// @return the units that the sale has
     private int earmark(ProductId wine, int quantity, int version) {
-        return ((StockEarmarked) handle(Asked.earmark(EVENT, wine, quantity, version))).quantity();
+        return ((StockEarmarked) handle(Asked.earmark(SALE, wine, quantity, version))).quantity();
     }
 
-    private AllotmentReply allot(SaleId event, ProductId wine, int quantity) {
-        return allot(event, wine, quantity, 1);
+    private AllotmentReply allot(SaleId sale, ProductId wine, int quantity) {
+        return allot(sale, wine, quantity, 1);
     }
 
-    private AllotmentReply allot(SaleId event, ProductId wine, int quantity, int attempt) {
-        return handle(Asked.allot(event, wine, quantity, EVENT_PRICE, attempt));
+    private AllotmentReply allot(SaleId sale, ProductId wine, int quantity, int attempt) {
+        return handle(Asked.allot(sale, wine, quantity, SALE_PRICE, attempt));
     }
 
     private AllotmentReply handle(AllotmentCommand command) {
@@ -621,20 +621,20 @@ class AllotmentTest {
 
     // Then.
 
-    private static StockAllotted allotted(SaleId event, int attempt, int quantity) {
-        var asked = Asked.allot(event, ALMAVIVA, quantity, EVENT_PRICE, attempt);
+    private static StockAllotted allotted(SaleId sale, int attempt, int quantity) {
+        var asked = Asked.allot(sale, ALMAVIVA, quantity, SALE_PRICE, attempt);
         return new StockAllotted(
-                asked.commandId(), event, quantity, EVENT_PRICE, RememberedStocks.TITLE, 750);
+                asked.commandId(), sale, quantity, SALE_PRICE, RememberedStocks.TITLE, 750);
     }
 
     private static AllotmentRejected rejected(
-            SaleId event, int attempt, int requested, int available) {
-        var asked = Asked.allot(event, ALMAVIVA, requested, EVENT_PRICE, attempt);
-        return new AllotmentRejected(asked.commandId(), event, requested, available);
+            SaleId sale, int attempt, int requested, int available) {
+        var asked = Asked.allot(sale, ALMAVIVA, requested, SALE_PRICE, attempt);
+        return new AllotmentRejected(asked.commandId(), sale, requested, available);
     }
 
     private static StockRejected stockOut(OrderId order, Shortage... shortages) {
-        ReserveStock asked = reserve(order, EVENT);
+        ReserveStock asked = reserve(order, SALE);
         return new StockRejected(
                 asked.commandId(), order, CancelReason.STOCK_OUT, List.of(shortages));
     }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the commands of events and their orders. A repeated command has the same id.
+/// Creates the commands of sales and their orders. A repeated command has the same id.
 public final class Asked {
 
     public static final Duration HOLD = Duration.ofMinutes(6);
@@ -33,53 +33,53 @@ public final class Asked {
     private Asked() {}
 
     /// @param price absent for the list price
-    /// @param attempt number of the event's request
+    /// @param attempt number of the sale's request
     public static AllotStock allot(
-            SaleId event, ProductId wine, int quantity, @Nullable Long price, int attempt) {
+            SaleId sale, ProductId wine, int quantity, @Nullable Long price, int attempt) {
         return new AllotStock(
-                new CommandId(event + "/allot/" + attempt), event, wine, quantity, price, null);
+                new CommandId(sale + "/allot/" + attempt), sale, wine, quantity, price, null);
     }
 
-    public static EarmarkStock earmark(SaleId event, ProductId wine, int quantity, int version) {
+    public static EarmarkStock earmark(SaleId sale, ProductId wine, int quantity, int version) {
         return new EarmarkStock(
-                new CommandId(event + "/earmark/" + version), event, version, wine, quantity, null);
+                new CommandId(sale + "/earmark/" + version), sale, version, wine, quantity, null);
     }
 
     /// The numbers are the totals of the sale.
-    public static ReduceAllotment reduce(SaleId event, int givenBack, int writtenOff) {
+    public static ReduceAllotment reduce(SaleId sale, int givenBack, int writtenOff) {
         return new ReduceAllotment(
-                new CommandId(event + "/reduction/" + (givenBack + writtenOff)),
-                event,
+                new CommandId(sale + "/reduction/" + (givenBack + writtenOff)),
+                sale,
                 givenBack,
                 writtenOff,
                 "broken");
     }
 
-    public static ReturnAllotment returnAllotment(SaleId event, int writtenOff) {
-        return new ReturnAllotment(new CommandId(event + "/return"), event, null, writtenOff);
+    public static ReturnAllotment returnAllotment(SaleId sale, int writtenOff) {
+        return new ReturnAllotment(new CommandId(sale + "/return"), sale, null, writtenOff);
     }
 
-    public static ReturnAllotment returnAllotment(SaleId event) {
-        return new ReturnAllotment(new CommandId(event + "/return"), event, null, null);
+    public static ReturnAllotment returnAllotment(SaleId sale) {
+        return new ReturnAllotment(new CommandId(sale + "/return"), sale, null, null);
     }
 
-    public static ReserveStock reserve(OrderId order, @Nullable SaleId event, OrderLine... lines) {
-        return reserve(order, event, HOLD, lines);
+    public static ReserveStock reserve(OrderId order, @Nullable SaleId sale, OrderLine... lines) {
+        return reserve(order, sale, HOLD, lines);
     }
 
     public static ReserveStock reserve(
-            OrderId order, @Nullable SaleId event, Duration hold, OrderLine... lines) {
-        return reserve(order, event, WhenOutOfStock.CANCEL, hold, Instant.MAX, lines);
+            OrderId order, @Nullable SaleId sale, Duration hold, OrderLine... lines) {
+        return reserve(order, sale, WhenOutOfStock.CANCEL, hold, Instant.MAX, lines);
     }
 
     public static ReserveStock reserveOrBackorder(
-            OrderId order, @Nullable SaleId event, Instant until, OrderLine... lines) {
-        return reserve(order, event, WhenOutOfStock.BACKORDER, HOLD, until, lines);
+            OrderId order, @Nullable SaleId sale, Instant until, OrderLine... lines) {
+        return reserve(order, sale, WhenOutOfStock.BACKORDER, HOLD, until, lines);
     }
 
     private static ReserveStock reserve(
             OrderId order,
-            @Nullable SaleId event,
+            @Nullable SaleId sale,
             WhenOutOfStock whenOutOfStock,
             Duration hold,
             Instant waitUntil,
@@ -90,7 +90,7 @@ public final class Asked {
                 CUSTOMER,
                 List.of(lines),
                 whenOutOfStock,
-                event,
+                sale,
                 hold,
                 HOLD_WHEN_SERVED,
                 waitUntil);

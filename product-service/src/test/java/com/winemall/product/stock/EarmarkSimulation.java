@@ -22,8 +22,8 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Events are planned, changed, opened, enlarged, reduced and ended while customers place orders
-/// and backorders for the same few bottles. The events' commands are repeated and overtake each
+/// Sales are planned, changed, opened, enlarged, reduced and ended while customers place orders
+/// and backorders for the same few bottles. The sales' commands are repeated and overtake each
 /// other.
 class EarmarkSimulation {
 
@@ -32,14 +32,14 @@ class EarmarkSimulation {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final List<ProductId> WINES =
             List.of(new ProductId(new UUID(0, 1)), new ProductId(new UUID(0, 2)));
-    private static final List<SaleId> EVENTS =
+    private static final List<SaleId> SALES =
             List.of(
                     new SaleId(new UUID(7, 1)),
                     new SaleId(new UUID(7, 2)),
                     new SaleId(new UUID(7, 3)));
 
     @Test
-    void no_order_gets_a_bottle_of_a_planned_event_and_none_is_lost() {
+    void no_order_gets_a_bottle_of_a_planned_sale_and_none_is_lost() {
         Set<String> happened = new HashSet<>();
 
         LongStream.rangeClosed(1, SEEDS).forEach(seed -> new World(seed, happened).live());
@@ -70,13 +70,13 @@ class EarmarkSimulation {
             for (step = 1; step <= STEPS; step++) {
                 now = now.plusSeconds(random.nextInt(4) == 0 ? random.nextInt(400) : 1);
                 if (random.nextBoolean()) {
-                    anEventActs();
+                    aSaleActs();
                 } else {
                     theShopGoesOn();
                 }
                 adds_up();
             }
-            EVENTS.forEach(event -> handle(Asked.returnAllotment(event)));
+            SALES.forEach(sale -> handle(Asked.returnAllotment(sale)));
             sent.forEach(this::handle);
             adds_up();
             assertThat(stocks.earmarks()).as(where()).isEmpty();
@@ -86,15 +86,15 @@ class EarmarkSimulation {
         }
 
         /// Sends a new command, and delivers any of those sent so far.
-        private void anEventActs() {
-            var event = any(EVENTS);
+        private void aSaleActs() {
+            var sale = any(SALES);
             int quantity = 1 + random.nextInt(6);
             sent.add(
                     switch (random.nextInt(12)) {
-                        case 0 -> Asked.returnAllotment(event);
-                        case 4 -> Asked.reduce(event, random.nextInt(3), random.nextInt(3));
-                        case 1, 2, 3 -> Asked.allot(event, any(WINES), quantity, null, step);
-                        default -> Asked.earmark(event, any(WINES), quantity, step);
+                        case 0 -> Asked.returnAllotment(sale);
+                        case 4 -> Asked.reduce(sale, random.nextInt(3), random.nextInt(3));
+                        case 1, 2, 3 -> Asked.allot(sale, any(WINES), quantity, null, step);
+                        default -> Asked.earmark(sale, any(WINES), quantity, step);
                     });
             var command = random.nextBoolean() ? sent.getLast() : any(sent);
             boolean isPromised =
@@ -139,12 +139,12 @@ class EarmarkSimulation {
             switch (random.nextInt(7)) {
                 case 0 -> batch.receive(wine, units, "delivery " + step);
                 case 1 -> {
-                    if (batch.receiveFor(any(EVENTS), wine, units, "delivery " + step)) {
+                    if (batch.receiveFor(any(SALES), wine, units, "delivery " + step)) {
                         happened.add("received for it");
                     }
                 }
                 case 2 -> order(batch, Asked.reserveOrBackorder(id, null, Instant.MAX, line));
-                case 3 -> order(batch, Asked.reserve(id, any(EVENTS), line));
+                case 3 -> order(batch, Asked.reserve(id, any(SALES), line));
                 case 4 -> order(batch, Asked.reserve(id, null, line));
                 case 5 -> batch.correct(wine, -units, "broken", "correction " + step);
                 default -> {

@@ -59,7 +59,7 @@ final class NaiveStock {
 
     private final Map<ProductId, Boolean> takingOrders = new HashMap<>();
     private final Map<OrderId, Owner> owners = new LinkedHashMap<>();
-    private final Map<SaleId, Event> events = new LinkedHashMap<>();
+    private final Map<SaleId, Sale> sales = new LinkedHashMap<>();
     private final Map<AllotStock, AllotmentReply> refusedTries = new HashMap<>();
     private final List<StockReply> announcements = new ArrayList<>();
 
@@ -150,7 +150,7 @@ final class NaiveStock {
     }
 
     int allotted(ProductId wine) {
-        return events.values().stream()
+        return sales.values().stream()
                 .filter(it -> it.wine.equals(wine))
                 .mapToInt(this::rest)
                 .sum();
@@ -160,20 +160,20 @@ final class NaiveStock {
         return announcements;
     }
 
-    private int rest(Event event) {
-        return event.isOpen()
-                ? event.quantity
-                        - event.givenBack
-                        - event.writtenOff
-                        - withOrders(event.wine, event.id, State.HELD)
-                        - withOrders(event.wine, event.id, State.COMMITTED)
+    private int rest(Sale sale) {
+        return sale.isOpen()
+                ? sale.quantity
+                        - sale.givenBack
+                        - sale.writtenOff
+                        - withOrders(sale.wine, sale.id, State.HELD)
+                        - withOrders(sale.wine, sale.id, State.COMMITTED)
                 : 0;
     }
 
-    private int withOrders(ProductId wine, @Nullable SaleId event, State state) {
+    private int withOrders(ProductId wine, @Nullable SaleId sale, State state) {
         return owners.values().stream()
                 .filter(it -> it.state == state && it.wine.equals(wine))
-                .filter(it -> event == null || event.equals(it.event))
+                .filter(it -> sale == null || sale.equals(it.sale))
                 .mapToInt(it -> it.quantity)
                 .sum();
     }
@@ -201,31 +201,31 @@ final class NaiveStock {
         if (refused != null) {
             return refused;
         }
-        var event = events.get(command.saleId());
-        if (event != null && event.isOpen() && event.quantity < command.quantity()) {
-            int possible = event.quantity + forNewcomers(event.wine);
+        var sale = sales.get(command.saleId());
+        if (sale != null && sale.isOpen() && sale.quantity < command.quantity()) {
+            int possible = sale.quantity + forNewcomers(sale.wine);
             if (possible < command.quantity()) {
                 refusedTries.put(command, rejected(command, possible));
                 return rejected(command, possible);
             }
-            sellOpenUnits(event.wine, command.quantity() - event.quantity);
-            event.quantity = command.quantity();
+            sellOpenUnits(sale.wine, command.quantity() - sale.quantity);
+            sale.quantity = command.quantity();
         }
-        if (event == null && forNewcomers(command.productId()) >= command.quantity()) {
-            event = new Event(command.saleId(), command.productId(), command.quantity(), command);
-            events.put(event.id, event);
-            sellOpenUnits(event.wine, event.quantity);
+        if (sale == null && forNewcomers(command.productId()) >= command.quantity()) {
+            sale = new Sale(command.saleId(), command.productId(), command.quantity(), command);
+            sales.put(sale.id, sale);
+            sellOpenUnits(sale.wine, sale.quantity);
         }
-        if (event == null) {
+        if (sale == null) {
             var no = rejected(command, forNewcomers(command.productId()));
             refusedTries.put(command, no);
             return no;
         }
-        return event.isOpen() || command.equals(event.madeBy)
+        return sale.isOpen() || command.equals(sale.madeBy)
                 ? new StockAllotted(
                         command.commandId(),
-                        event.id,
-                        event.quantity,
+                        sale.id,
+                        sale.quantity,
                         command.price(),
                         RememberedStocks.TITLE,
                         750)
@@ -238,32 +238,32 @@ final class NaiveStock {
     }
 
     private AllotmentReply reduce(ReduceAllotment command) {
-        var event = events.get(command.saleId());
-        if (event == null || !event.isOpen()) {
+        var sale = sales.get(command.saleId());
+        if (sale == null || !sale.isOpen()) {
             return new AllotmentReduced(command.commandId(), command.saleId(), 0);
         }
-        writeOff(event, command.writtenOff());
-        while (event.givenBack < command.givenBack() && rest(event) > 0) {
-            event.givenBack++;
+        writeOff(sale, command.writtenOff());
+        while (sale.givenBack < command.givenBack() && rest(sale) > 0) {
+            sale.givenBack++;
         }
         return new AllotmentReduced(
-                command.commandId(), event.id, event.givenBack + event.writtenOff);
+                command.commandId(), sale.id, sale.givenBack + sale.writtenOff);
     }
 
-    private void writeOff(Event event, int inAll) {
-        while (event.writtenOff < inAll && rest(event) > 0) {
-            event.writtenOff++;
-            onHand.merge(event.wine, -1, Integer::sum);
+    private void writeOff(Sale sale, int inAll) {
+        while (sale.writtenOff < inAll && rest(sale) > 0) {
+            sale.writtenOff++;
+            onHand.merge(sale.wine, -1, Integer::sum);
         }
     }
 
     private AllotmentReply giveBack(ReturnAllotment command) {
-        var event = events.computeIfAbsent(command.saleId(), id -> new Event(id, NO_WINE, 0, null));
-        if (event.isOpen()) {
-            writeOff(event, command.writtenOff() == null ? 0 : command.writtenOff());
-            event.returned = rest(event);
+        var sale = sales.computeIfAbsent(command.saleId(), id -> new Sale(id, NO_WINE, 0, null));
+        if (sale.isOpen()) {
+            writeOff(sale, command.writtenOff() == null ? 0 : command.writtenOff());
+            sale.returned = rest(sale);
         }
-        return new AllotmentReturned(command.commandId(), event.id, event.returned);
+        return new AllotmentReturned(command.commandId(), sale.id, sale.returned);
     }
 
     private StockReply reserve(ReserveStock command, Instant now) {
@@ -280,16 +280,16 @@ final class NaiveStock {
                         command.saleId(),
                         command.saleId() == null
                                 ? RememberedStocks.PRICE
-                                : AllotmentSimulation.EVENT_PRICE);
+                                : AllotmentSimulation.SALE_PRICE);
         int available = available(command, line.productId());
-        if (owner.event == null && !takingOrders.getOrDefault(owner.wine, true)) {
+        if (owner.sale == null && !takingOrders.getOrDefault(owner.wine, true)) {
             owner.refuse(CancelReason.PRODUCT_NOT_FOUND, 0);
         } else if (available >= line.quantity()) {
             owner.hold(now.plus(command.holdFor()));
-            if (owner.event == null) {
+            if (owner.sale == null) {
                 sellOpenUnits(owner.wine, owner.quantity);
             }
-        } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && owner.event == null) {
+        } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && owner.sale == null) {
             if (line(owner.wine).isEmpty()) {
                 openUnits.put(owner.wine, free(owner.wine));
             }
@@ -307,8 +307,8 @@ final class NaiveStock {
         if (command.saleId() == null) {
             return forNewcomers(wine);
         }
-        var event = events.get(command.saleId());
-        return event != null && event.wine.equals(wine) ? rest(event) : 0;
+        var sale = sales.get(command.saleId());
+        return sale != null && sale.wine.equals(wine) ? rest(sale) : 0;
     }
 
     private StockReply commit(CommitStock command) {
@@ -371,7 +371,7 @@ final class NaiveStock {
         RETURNED
     }
 
-    private static final class Event {
+    private static final class Sale {
 
         private static final int OPEN = -1;
 
@@ -383,8 +383,8 @@ final class NaiveStock {
         private int writtenOff;
         private int returned;
 
-        /// @param madeBy absent if the event ended before it requested units
-        private Event(SaleId id, ProductId wine, int quantity, @Nullable AllotStock madeBy) {
+        /// @param madeBy absent if the sale ended before it requested units
+        private Sale(SaleId id, ProductId wine, int quantity, @Nullable AllotStock madeBy) {
             this.id = id;
             this.wine = wine;
             this.quantity = quantity;
@@ -402,7 +402,7 @@ final class NaiveStock {
         private final ReserveStock command;
         private final ProductId wine;
         private final int quantity;
-        private final @Nullable SaleId event;
+        private final @Nullable SaleId sale;
         private final long price;
         private State state = State.NONE;
         private Instant heldUntil = Instant.MIN;
@@ -419,12 +419,12 @@ final class NaiveStock {
                 ReserveStock command,
                 ProductId wine,
                 int quantity,
-                @Nullable SaleId event,
+                @Nullable SaleId sale,
                 long price) {
             this.command = command;
             this.wine = wine;
             this.quantity = quantity;
-            this.event = event;
+            this.sale = sale;
             this.price = price;
         }
 

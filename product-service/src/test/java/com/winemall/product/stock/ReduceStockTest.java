@@ -127,15 +127,15 @@ class ReduceStockTest {
     }
 
     /// Otherwise anybody could buy them from the shelf while others wait on the waitlist of the
-    /// event.
+    /// sale.
     @Test
-    void units_of_a_sale_event_go_back_to_its_allotment() {
-        var event = new SaleId(new UUID(7, 7));
+    void units_of_a_sale_go_back_to_its_allotment() {
+        var sale = new SaleId(new UUID(7, 7));
         var order = new OrderId(new UUID(1, 2));
         var line = new OrderLine(ALMAVIVA, 2);
         stocks.inOneTransaction(
-                NOON, batch -> List.of(batch.handle(Asked.allot(event, ALMAVIVA, 2, null, 1))));
-        handle(Asked.reserve(order, event, line));
+                NOON, batch -> List.of(batch.handle(Asked.allot(sale, ALMAVIVA, 2, null, 1))));
+        handle(Asked.reserve(order, sale, line));
         handle(Asked.commit(order, line));
 
         handle(new ReduceStock(id(6), order, 6, List.of(left(ALMAVIVA, 1, 0))));

@@ -91,7 +91,7 @@ final class RememberedStocks {
                 .sum();
     }
 
-    /// Units of a wine that are allotted to events and unsold.
+    /// Units of a wine that are allotted to sales and unsold.
     int allotted(ProductId wine) {
         return allotments.values().stream()
                 .map(Allotment::state)

@@ -40,21 +40,21 @@ class AdultsOnlyCrawlersIT {
     @Test
     void where_only_adults_see_wines_no_document_tells_of_them() throws Exception {
         assertThat(get("/products/" + wine.id())).contains("noindex").doesNotContain("og:");
-        assertThat(get("/events/" + release.id())).contains("noindex").doesNotContain("og:");
-        assertThat(get("/sitemap.xml")).contains("/terms").doesNotContain("/products/", "/events/");
+        assertThat(get("/sales/" + release.id())).contains("noindex").doesNotContain("og:");
+        assertThat(get("/sitemap.xml")).contains("/terms").doesNotContain("/products/", "/sales/");
     }
 
     @Test
     void only_adults_get_a_release_with_its_document() throws Exception {
         var adult = shop.newShopper();
 
-        var adults = get("/events/" + release.id(), "Cookie", "access=" + adult.login().token());
+        var adults = get("/sales/" + release.id(), "Cookie", "access=" + adult.login().token());
         var others =
                 get(
-                        "/events/" + release.id(),
+                        "/sales/" + release.id(),
                         "Cookie",
                         "access=" + ShoppingTest.signUp(shop).token());
-        var visitors = get("/events/" + release.id());
+        var visitors = get("/sales/" + release.id());
 
         assertThat(PageRoutesIT.answersIn(adults).propertyNames())
                 .contains(release.path(), release.path() + "/story")

@@ -259,7 +259,7 @@ class AllocationPagesIT extends ShoppingTest {
         button("Create order").click();
 
         assertThat(page.getByText("Order created")).isVisible();
-        assertThat(customer.login().get("/api/orders").body().findValuesAsString("eventId"))
+        assertThat(customer.login().get("/api/orders").body().findValuesAsString("saleId"))
                 .containsExactly(allocation.id());
     }
 

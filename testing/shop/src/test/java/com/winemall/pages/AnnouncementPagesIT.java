@@ -23,7 +23,7 @@ class AnnouncementPagesIT extends ConsoleTest {
     void a_customer_sets_a_reminder_and_the_page_shows_it_without_asking() {
         var release = planRelease(merchant.addWine(6), 6, Map.of());
         var customer = logIn().login();
-        open("/events/" + release.id());
+        open("/sales/" + release.id());
 
         button("Remind me").click();
         assertThat(page.getByText("We will email " + customer.email())).isVisible();
@@ -48,8 +48,8 @@ class AnnouncementPagesIT extends ConsoleTest {
         subscriber.put("/api/users/me/advertising", Map.of("agreed", true)).expect(200);
         var release = planRelease(merchant.addWine(60), 60, Map.of());
         var tester = unique("tester") + "@example.com";
-        openAsAdministrator("/console/events/" + release.id());
-        assertThat(page.getByLabel("Release link")).hasValue(address + "/events/" + release.id());
+        openAsAdministrator("/console/sales/" + release.id());
+        assertThat(page.getByLabel("Release link")).hasValue(address + "/sales/" + release.id());
 
         link("Create announcement").click();
         page.getByLabel("Subject in English").fill("The 2019 is here");
@@ -89,7 +89,7 @@ class AnnouncementPagesIT extends ConsoleTest {
         assertThat(page.locator(".stats dd").first()).hasText(Pattern.compile("^[1-9]"));
         awaitMail(subscriber.email(), "Fifty bottles.");
         var announcement = merchant.read("/api/announcements/" + idInAddress());
-        assertThat(announcement.get("eventId").asString()).isEqualTo(release.id());
+        assertThat(announcement.get("saleId").asString()).isEqualTo(release.id());
         assertThat(announcement.at("/message/ko").asString())
                 .isEqualTo("한정 수량으로 준비한 와인을 소개해 드립니다.");
     }
@@ -117,7 +117,7 @@ class AnnouncementPagesIT extends ConsoleTest {
         return customer.get("/api/release-reminders")
                 .expect(200)
                 .body()
-                .findValuesAsString("eventId");
+                .findValuesAsString("saleId");
     }
 
     private void awaitMail(String email, String words) {

@@ -63,7 +63,7 @@ class CacheInFrontIT {
     void start_nginx() throws IOException {
         assumeTrue(Files.isExecutable(NGINX), "Needs Debian's nginx");
         var sale = shop.merchant().openSale(shop.merchant().addWine(6), 6, Map.of());
-        release = "/events/" + sale.id();
+        release = "/sales/" + sale.id();
         state = sale.path();
         shop.caches().refreshGateway();
         var file = Files.writeString(directory.resolve("nginx.conf"), configuration());

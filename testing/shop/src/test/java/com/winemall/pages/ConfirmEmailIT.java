@@ -39,7 +39,7 @@ class ConfirmEmailIT extends ShoppingTest {
         logInWithForm(member);
         var notice = page.getByText("Confirm your email address now to take part");
 
-        open("/events/" + release.id());
+        open("/sales/" + release.id());
         assertThat(notice).isVisible();
         assertThat(button("Resend link")).isVisible();
 

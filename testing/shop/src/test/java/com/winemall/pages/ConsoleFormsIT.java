@@ -55,7 +55,7 @@ class ConsoleFormsIT extends ConsoleTest {
                 report ->
                         ((ArrayNode) report.get("sales"))
                                 .removeIf(it -> !it.at("/sale/name").asString().equals(name)));
-        openAs("SUPPORT", "/console/sales");
+        openAs("SUPPORT", "/console/reports/sales");
 
         page.getByLabel("Start date").fill(today.minusDays(1).toString());
         page.getByLabel("End date").fill(today.toString());
@@ -329,7 +329,7 @@ class ConsoleFormsIT extends ConsoleTest {
         merchant.post(closed.path() + "/close", Map.of());
         var name = unique("Mistake");
         planRelease(wine, 1, Map.of("name", name));
-        open("/console/events");
+        open("/console/sales");
         link(name).click();
 
         delete();
@@ -368,13 +368,13 @@ class ConsoleFormsIT extends ConsoleTest {
         assertEmptied(
                 openAction(page, "Receive stock"), "Stock received.", "quantity=6", "reference=a");
         assertEmptied(openAction(page, "Adjust stock"), "Saved.", "quantity=-2", "reason=broken");
-        open("/console/events/" + planned.id());
+        open("/console/sales/" + planned.id());
         assertEmptied(
                 openAction(page, "Receive stock for this sale"),
                 "Stock received.",
                 "received=6",
                 "reference=b");
-        open("/console/events/" + release.id());
+        open("/console/sales/" + release.id());
         assertEmptied(
                 openAction(page, "Write off broken bottles"),
                 "Bottles written off.",

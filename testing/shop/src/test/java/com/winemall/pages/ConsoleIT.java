@@ -60,8 +60,8 @@ class ConsoleIT extends ConsoleTest {
                     "/console/invoices",
                     "/console/orders",
                     "/console/sagas",
-                    "/console/events",
-                    "/console/events/new",
+                    "/console/sales",
+                    "/console/sales/new",
                     "/console/allocations/new",
                     "/console/allocations",
                     "/console/announcements",
@@ -74,7 +74,7 @@ class ConsoleIT extends ConsoleTest {
                     "/console/translations",
                     "/console/coupons",
                     "/console/discount-codes",
-                    "/console/sales",
+                    "/console/reports/sales",
                     "/console/vat",
                     "/console/opening",
                     "/console/settings",
@@ -164,10 +164,10 @@ class ConsoleIT extends ConsoleTest {
                         "/console/packing/" + paid.id(),
                         "/console/packing/slips?q=" + wine.id(),
                         "/console/customers/" + customer.id(),
-                        "/console/events/plan/" + planned.id(),
-                        "/console/events/" + planned.id(),
-                        "/console/events/" + release.id(),
-                        "/console/events/" + closed.id(),
+                        "/console/sales/plan/" + planned.id(),
+                        "/console/sales/" + planned.id(),
+                        "/console/sales/" + release.id(),
+                        "/console/sales/" + closed.id(),
                         "/console/stock/" + wine.id(),
                         "/console/price-changes/" + priceChange,
                         "/console/webhooks/" + webhook);
@@ -400,7 +400,7 @@ class ConsoleIT extends ConsoleTest {
 
     @Test
     void enter_in_the_search_for_a_wine_does_not_plan_the_release() {
-        openAsAdministrator("/console/events");
+        openAsAdministrator("/console/sales");
         page.getByText("Create release").click();
         Map.of("Bottles", "6", "Opens", typed(atHour(30, 14)), "Closes", typed(atHour(30, 20)))
                 .forEach((label, value) -> field(label).fill(value));
@@ -549,7 +549,7 @@ class ConsoleIT extends ConsoleTest {
     void a_release_names_its_buyers_and_leaves_its_counters_to_the_audit() {
         var release = merchant.openSale(merchant.addWine(6), 6, Map.of());
         newCustomer("Kim Seoyeon").enter(release).expect(201);
-        openAsAdministrator("/console/events/" + release.id());
+        openAsAdministrator("/console/sales/" + release.id());
 
         assertThat(page.locator("td a[href^='/console/customers/']").first())
                 .hasText("Kim Seoyeon");
@@ -801,7 +801,7 @@ class ConsoleIT extends ConsoleTest {
     @Test
     void a_release_is_planned_changed_run_and_closed() {
         var wine = merchant.addWine(60);
-        openAsAdministrator("/console/events");
+        openAsAdministrator("/console/sales");
         page.getByText("Create release").click();
         choose(wine);
         field("Bottles").fill("60");
@@ -824,7 +824,7 @@ class ConsoleIT extends ConsoleTest {
 
         assertThat(Console.moreActions(page).getByText("Close")).hasCount(0);
         assertThat(release.get("startsAt").asString()).isEqualTo(start.toString());
-        var path = "/api/events/" + release.get("id").asString();
+        var path = "/api/sales/" + release.get("id").asString();
         assertThat(sentChanges().stream().skip(1).distinct())
                 .containsExactly(
                         path + " {\"quantity\":48}",
@@ -838,7 +838,7 @@ class ConsoleIT extends ConsoleTest {
     void a_release_gets_its_missing_bottles_and_an_open_one_more() {
         var planned = planRelease(merchant.addWine(0), 6, Map.of());
         var release = merchant.openSale(merchant.addWine(72), 60, Map.of());
-        openAsAdministrator("/console/events/" + planned.id());
+        openAsAdministrator("/console/sales/" + planned.id());
         assertThat(page.getByText("6 units are missing.")).isVisible();
 
         sendForm(
@@ -846,7 +846,7 @@ class ConsoleIT extends ConsoleTest {
                 "Add to stock",
                 Map.of("Quantity received", "6", "Reference", "pallet"));
         assertThat(page.getByText("Stock received.")).isVisible();
-        open("/console/events/" + release.id());
+        open("/console/sales/" + release.id());
         action(page, "Edit release").click();
         page.getByLabel("Waitlist payment window").selectOption("PT30M");
         field("Bottles").fill("72");
@@ -864,7 +864,7 @@ class ConsoleIT extends ConsoleTest {
         var customers = shop.newShoppers(2);
         customers.getFirst().orderOf(customers.getFirst().enter(release)).pay();
         customers.getLast().enter(release).expect(202);
-        openAsAdministrator("/console/events/" + release.id());
+        openAsAdministrator("/console/sales/" + release.id());
 
         action(page, "Cancel sale").click();
         dialog().getByLabel("Message to customers").fill("Corked.");
@@ -885,7 +885,7 @@ class ConsoleIT extends ConsoleTest {
                 .until(() ->
                         Stream.of(kept, rejected)
                                 .allMatch(it -> merchant.read(it.path()).has("hold")));
-        openAsAdministrator("/console/events/" + release.id());
+        openAsAdministrator("/console/sales/" + release.id());
         var rows = page.getByLabel("In common: phone number").locator("tbody tr");
         assertThat(rows).containsText(new String[] {"Lee Minjun", "Park Jiho"});
         assertThat(rows.first()).containsText("Kim, 010-1234-5678, 1 Test Street");
@@ -920,7 +920,7 @@ class ConsoleIT extends ConsoleTest {
     void a_request_for_more_is_granted_in_part() {
         var customer = shop.newShopper();
         var release = closedReleaseWithRequest(merchant.addWine(6), customer);
-        openAsAdministrator("/console/events/" + release.id());
+        openAsAdministrator("/console/sales/" + release.id());
 
         button("Grant").click();
         assertThat(dialog().getByLabel("Bottles")).hasValue("3");

@@ -28,7 +28,7 @@ class ConsoleOffersIT extends ConsoleTest {
     @Test
     void a_ballot_of_two_wines_is_planned_with_a_minimum() {
         var wines = addWines(3, 12);
-        openAsAdministrator("/console/events");
+        openAsAdministrator("/console/sales");
         link("Create ballot").click();
 
         for (int i = 0; i < 3; i++) {
@@ -72,7 +72,7 @@ class ConsoleOffersIT extends ConsoleTest {
         var wines = addWines(3, 30);
         var release =
                 merchant.openSale(wines.getFirst(), 6, items(wines, index -> index == 2 ? 24 : 6));
-        openAsAdministrator("/console/events/" + release.id());
+        openAsAdministrator("/console/sales/" + release.id());
 
         page.waitForRequest(
                 it -> it.url().contains("/holders?productId=" + wines.get(2).id()),
@@ -137,7 +137,7 @@ class ConsoleOffersIT extends ConsoleTest {
         household.forEach(it -> it.enter(ballot).expect(202));
         advanceTo(ballot, "entriesUntil", "REVIEW");
         logInAfresh();
-        open("/console/events/" + ballot.id());
+        open("/console/sales/" + ballot.id());
 
         exclude(household.getFirst());
         assertThat(page.getByText("excluded by " + ADMINISTRATOR)).isVisible();
@@ -174,7 +174,7 @@ class ConsoleOffersIT extends ConsoleTest {
         var ballot = drawnBallot(wines, winner);
         var order = winner.orderOf(winner.entryIn(ballot));
 
-        openAsAdministrator("/console/events/" + ballot.id());
+        openAsAdministrator("/console/sales/" + ballot.id());
 
         assertThat(row(numberOf(order))).containsText(titleOf(wines.get(1)));
         assertThat(page.locator("main")).not().containsText("On the waitlist");
@@ -187,11 +187,11 @@ class ConsoleOffersIT extends ConsoleTest {
         var ballot = drawnBallot(wines, shop.newShopper());
         var pages =
                 List.of(
-                        "/console/events/plan/"
+                        "/console/sales/plan/"
                                 + planRelease(wines.getFirst(), 1, items(wines, _ -> 1)).id(),
-                        "/console/events/new?kind=ballot",
+                        "/console/sales/new?kind=ballot",
                         "/console/allocations/" + planAllocation(wines).id(),
-                        "/console/events/" + ballot.id());
+                        "/console/sales/" + ballot.id());
         logInAfresh();
 
         assertThat(Accessibility.faults(page, address, pages, "ko", ColorScheme.DARK)).isEmpty();

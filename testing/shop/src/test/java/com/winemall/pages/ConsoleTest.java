@@ -131,8 +131,8 @@ abstract class ConsoleTest extends BrowserTest {
     ///
     /// @return the sale as the API describes it
     JsonNode awaitPlannedSale() {
-        page.waitForURL(Pattern.compile("/console/(events|allocations)/[0-9a-f-]{36}$"));
-        var path = "/api/events/" + idInAddress();
+        page.waitForURL(Pattern.compile("/console/(sales|allocations)/[0-9a-f-]{36}$"));
+        var path = "/api/sales/" + idInAddress();
         merchant.afterTest(() -> {
             if (merchant.login().delete(path).expect(204, 409).status() == 409) {
                 cancelSale(path);

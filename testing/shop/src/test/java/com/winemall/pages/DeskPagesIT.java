@@ -74,7 +74,7 @@ class DeskPagesIT extends ConsoleTest {
     }
 
     private Locator decisionAbout(Sale sale) {
-        return page.locator(".decisions a[href='/console/events/%s']".formatted(sale.id()));
+        return page.locator(".decisions a[href='/console/sales/%s']".formatted(sale.id()));
     }
 
     @Test
@@ -93,9 +93,9 @@ class DeskPagesIT extends ConsoleTest {
         caller.claim(campaign).expect(202);
         // No test can place two requests within the same second for certain.
         alter(
-                "/api/customers/[^/]+/events",
-                events ->
-                        events.findParents("lastSoldAt")
+                "/api/customers/[^/]+/participations",
+                participations ->
+                        participations.findParents("lastSoldAt")
                                 .forEach(attempt ->
                                         ((ObjectNode) attempt)
                                                 .putPOJO(

@@ -94,7 +94,7 @@ class NewMallIT extends ShoppingTest {
                         Map.of("number", 0, "size", 24, "totalElements", 0, "totalPages", 0));
         // Other tests need the sample wines, so only this browser loses them.
         page.route("**/api/products?*", route -> answer(route, nothing));
-        page.route("**/api/events?*", route -> answer(route, nothing));
+        page.route("**/api/sales?*", route -> answer(route, nothing));
 
         check("/", 0);
 
@@ -136,7 +136,7 @@ class NewMallIT extends ShoppingTest {
     /// beyond its end.
     private Sale sampleRelease() {
         var wine = sampleWine("sassicaia");
-        return merchant.read("/api/events?current=true")
+        return merchant.read("/api/sales?current=true")
                 .get("content")
                 .valueStream()
                 .filter(release -> isOpenFor(wine, release))

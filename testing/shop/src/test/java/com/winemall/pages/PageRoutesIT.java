@@ -201,8 +201,8 @@ class PageRoutesIT {
         var release = merchant.openSale(wine, 1, Map.of("name", "</script> & more"));
         var cookie = "access=" + shop.newShopper().login().token();
 
-        var visitors = answersIn(text(get("/events/" + release.id(), "Accept", BROWSER)));
-        var members = answersIn(text(get("/events/" + release.id(), "Cookie", cookie)));
+        var visitors = answersIn(text(get("/sales/" + release.id(), "Accept", BROWSER)));
+        var members = answersIn(text(get("/sales/" + release.id(), "Cookie", cookie)));
 
         assertThat(visitors.propertyNames())
                 .containsExactly(
@@ -228,7 +228,7 @@ class PageRoutesIT {
                         shop.now().plus(Duration.ofHours(1)),
                         Map.of("name", "The winter cellar"));
 
-        var document = text(get("/events/" + offer.id(), "Accept", BROWSER));
+        var document = text(get("/sales/" + offer.id(), "Accept", BROWSER));
 
         assertThat(document).containsPattern("<title>[^<]*The winter cellar");
         assertThat(answersIn(document).propertyNames())

@@ -97,7 +97,7 @@ class PicturesIT extends ConsoleTest {
     @Order(1)
     void release() {
         var release =
-                merchant.read("/api/events?size=100")
+                merchant.read("/api/sales?size=100")
                         .get("content")
                         .valueStream()
                         .filter(it -> it.get("name").asString().startsWith("Sassicaia"))
@@ -105,7 +105,7 @@ class PicturesIT extends ConsoleTest {
                         .orElseThrow();
         logIn(newCustomer("Sora").login());
 
-        openOnPhone("/events/" + release.get("id").asString());
+        openOnPhone("/sales/" + release.get("id").asString());
 
         save("release");
     }
@@ -139,7 +139,7 @@ class PicturesIT extends ConsoleTest {
     @Test
     @Order(4)
     void plan_of_a_release() {
-        openConsole("/console/events/new?wine=" + sample("Almaviva").id(), 742);
+        openConsole("/console/sales/new?wine=" + sample("Almaviva").id(), 742);
 
         field("Bottles").fill("48");
 
@@ -203,7 +203,7 @@ class PicturesIT extends ConsoleTest {
         var today = LocalDate.ofInstant(shop.now(), SHOP_ZONE);
         var first = today.minusDays(ORDERS_PER_DAY.size() - 1);
 
-        openConsole("/console/sales?from=%s&until=%s".formatted(first, today.minusDays(1)), 810);
+        openConsole("/console/reports/sales?from=%s&until=%s".formatted(first, today.minusDays(1)), 810);
 
         assertThat(heading("By wine")).isVisible();
         save("console-sales");
@@ -259,7 +259,7 @@ class PicturesIT extends ConsoleTest {
         eventually()
                 .until(() -> merchant.read(release.path() + "/holders").get("content").size() == 5);
 
-        openConsole("/console/events/" + release.id(), 660);
+        openConsole("/console/sales/" + release.id(), 660);
 
         assertThat(page.getByLabel("Reserved, awaiting payment").locator("tbody tr")).hasCount(5);
         assertThat(page.getByText("No requests yet.")).isVisible();
@@ -279,7 +279,7 @@ class PicturesIT extends ConsoleTest {
         var crowd = shop.newShoppers(30);
         logIn(newCustomer("Sora").login());
         page.setViewportSize(1000, 600);
-        open("/events/" + release.id());
+        open("/sales/" + release.id());
 
         try (var picture = new MovingPicture(page, PICTURES.resolve("release.gif"))) {
             // The button becomes active one second before the start.

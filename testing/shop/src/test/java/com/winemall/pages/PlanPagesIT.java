@@ -17,7 +17,7 @@ class PlanPagesIT extends ConsoleTest {
     @Test
     void a_release_is_planned_and_announced_by_choosing_only_the_wine_and_the_bottles() {
         var wine = merchant.addWine(6);
-        openAsAdministrator("/console/events");
+        openAsAdministrator("/console/sales");
 
         link("Create release").click();
         choose(wine);
@@ -35,13 +35,13 @@ class PlanPagesIT extends ConsoleTest {
         assertThat(release.get("quantity").asInt()).isEqualTo(6);
         assertThat(release.get("waitingLine").asBoolean()).isTrue();
         assertThat(sentChanges().getFirst()).doesNotContain("safeguards");
-        assertThat(merchant.read("/api/announcements/" + idInAddress()).get("eventId").asString())
+        assertThat(merchant.read("/api/announcements/" + idInAddress()).get("saleId").asString())
                 .isEqualTo(release.get("id").asString());
     }
 
     @Test
     void the_preview_and_the_details_follow_the_fields_and_the_preset() {
-        openAsAdministrator("/console/events/new?wine=" + merchant.addWine(48).id());
+        openAsAdministrator("/console/sales/new?wine=" + merchant.addWine(48).id());
         var preview = page.locator(".release-preview");
 
         field("Bottles").fill("48");
@@ -72,7 +72,7 @@ class PlanPagesIT extends ConsoleTest {
         var row = page.locator("tbody tr:has(a[href$='" + draft.id() + "'])");
         assertThat(row.locator(":text-is('37')")).isVisible();
 
-        open("/console/events/new?wine=" + draft.id());
+        open("/console/sales/new?wine=" + draft.id());
         field("Bottles").fill("48");
 
         assertThat(page.locator("#chosen-wine")).containsText("37 in stock");
@@ -82,7 +82,7 @@ class PlanPagesIT extends ConsoleTest {
     @Test
     void a_wrong_field_that_is_folded_away_is_shown() {
         var release = planRelease(merchant.addWine(60), 60, Map.of());
-        openAsAdministrator("/console/events/plan/" + release.id());
+        openAsAdministrator("/console/sales/plan/" + release.id());
         page.getByText("Early access for VIP").click();
         field("Early access quantity").fill("6");
         page.getByText("Early access for VIP").click();

@@ -31,7 +31,7 @@ class SalePagesIT extends ConsoleTest {
     @Test
     void a_planned_story_is_on_the_page_in_the_preview_of_its_link_and_in_the_announcement()
             throws IOException {
-        openAsAdministrator("/console/events/new?wine=" + merchant.addWine(48).id());
+        openAsAdministrator("/console/sales/new?wine=" + merchant.addWine(48).id());
         field("Bottles").fill("48");
         page.getByText("Add a story").click();
         field("Story (English)").fill("A <steep> hill.");
@@ -40,7 +40,7 @@ class SalePagesIT extends ConsoleTest {
         assertThat(button("Remove image")).isVisible();
         button("Schedule release").click();
         var release = awaitPlannedSale();
-        var path = "/events/" + release.get("id").asString();
+        var path = "/sales/" + release.get("id").asString();
 
         link("Create announcement").click();
         button("Next: preview email").click();
@@ -67,7 +67,7 @@ class SalePagesIT extends ConsoleTest {
         var release =
                 merchant.openSale(merchant.addWine(6), 6, Map.of("story", Map.of("text", text)));
         var story = release.path() + "/story";
-        openAsAdministrator("/console/events/" + release.id());
+        openAsAdministrator("/console/sales/" + release.id());
 
         openAction(page, "Edit story").getByLabel("Story (English)").fill("A gentle hill.");
         button("Save story").click();
@@ -105,7 +105,7 @@ class SalePagesIT extends ConsoleTest {
         listed.awaitMails("ALLOCATION_OFFERED");
         var other = shop.newShopper().login();
         var words = Map.of("en", "Spring");
-        var draft = Map.of("subject", words, "message", words, "eventId", allocation.id());
+        var draft = Map.of("subject", words, "message", words, "saleId", allocation.id());
         var announcement =
                 "/api/announcements/"
                         + merchant.post("/api/announcements", draft).get("id").asString();
@@ -116,7 +116,7 @@ class SalePagesIT extends ConsoleTest {
         shop.gateway().get(allocation.path() + "/story", null).expect(404);
         other.get("/api/allocations/" + allocation.id() + "/story").expect(403);
         assertThat(other.get("/api/allocations/me").body().isEmpty()).isTrue();
-        assertThat(shop.gateway().get("/events/" + allocation.id(), null).body().asString())
+        assertThat(shop.gateway().get("/sales/" + allocation.id(), null).body().asString())
                 .contains("og:title")
                 .doesNotContain("steep", "언덕");
         assertThat(merchant.read(announcement + "/preview?language=EN").toString())
@@ -132,7 +132,7 @@ class SalePagesIT extends ConsoleTest {
         shop.gateway().get(story, null).expect(401);
         ShoppingTest.signUp(shop).get(story).expect(403);
         shop.newShopper().login().get(story).expect(200);
-        assertThat(shop.gateway().get("/events/" + release.id(), null).body().asString())
+        assertThat(shop.gateway().get("/sales/" + release.id(), null).body().asString())
                 .contains("noindex")
                 .doesNotContain("steep", "언덕");
     }
@@ -173,14 +173,14 @@ class SalePagesIT extends ConsoleTest {
             assertThat(partOf(ballot)).containsText("Entries close on " + written(entriesUntil));
             assertThat(partOf(ended)).hasCount(0);
         }
-        assertThat(merchant.read("/api/events?current=true&size=100").findValuesAsString("id"))
+        assertThat(merchant.read("/api/sales?current=true&size=100").findValuesAsString("id"))
                 .contains(open.id(), planned.id(), ballot.id())
                 .doesNotContain(ended.id());
     }
 
     private Locator partOf(Sale sale) {
         return page.locator(
-                ":is(.release-banner, main li:not(.product-card)):has(a[href$='/events/%s'])"
+                ":is(.release-banner, main li:not(.product-card)):has(a[href$='/sales/%s'])"
                         .formatted(sale.id()));
     }
 

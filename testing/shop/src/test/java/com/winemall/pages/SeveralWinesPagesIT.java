@@ -202,7 +202,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
                         download(ballot, "lots"),
                         download(ballot, "admissions"),
                         outcomes,
-                        merchant.read("/api/events/receipt-keys").toString(),
+                        merchant.read("/api/sales/receipt-keys").toString(),
                         link.substring(link.indexOf('=') + 1));
         var verdict = new VerifyBallotScript(Path.of("../..")).verify(evidence);
         assertThat(verdict.words())
@@ -242,7 +242,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
         assertThat(page.locator(".notice.success")).hasCount(0);
     }
 
-    /// Returns the event with the hash of its list.
+    /// Returns the sale with the hash of its list.
     private JsonNode closeList(Sale ballot) {
         shop.advanceClockTo(ballot.startsAt().plusSeconds(240));
         return eventually()

@@ -175,7 +175,7 @@ abstract class ShoppingTest extends BrowserTest {
     }
 
     static String pageOf(Sale sale) {
-        return "/events/" + sale.id();
+        return "/sales/" + sale.id();
     }
 
     static String pageOf(Order order) {

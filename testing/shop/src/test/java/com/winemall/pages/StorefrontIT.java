@@ -53,7 +53,7 @@ class StorefrontIT extends ShoppingTest {
             List.of(
                     "/",
                     "/basket",
-                    "/events",
+                    "/sales",
                     "/first-come",
                     "/terms",
                     "/privacy?version=template",

@@ -95,7 +95,7 @@ public final class Merchant {
 
     /// Plans a sale that lasts an hour. It is a release unless `more` names another `kind`.
     ///
-    /// @param more further fields of `POST /api/events`, or other values for the usual ones
+    /// @param more further fields of `POST /api/sales`, or other values for the usual ones
     public Sale planSale(Wine wine, int bottles, Instant start, Map<String, ?> more) {
         return plan(start, with(wine.line(bottles), more));
     }
@@ -117,7 +117,7 @@ public final class Merchant {
                         startsAt,
                         "endsAt",
                         startsAt.plus(SALE_LENGTH));
-        var planned = post("/api/events", with(usual, more));
+        var planned = post("/api/sales", with(usual, more));
         var sale =
                 new Sale(
                         planned.get("id").asString(),

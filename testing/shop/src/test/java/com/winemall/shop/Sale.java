@@ -6,6 +6,6 @@ import java.time.Instant;
 public record Sale(String id, Instant startsAt, Instant endsAt) {
 
     public String path() {
-        return "/api/events/" + id;
+        return "/api/sales/" + id;
     }
 }

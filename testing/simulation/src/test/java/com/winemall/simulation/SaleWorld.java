@@ -1,6 +1,6 @@
 package com.winemall.simulation;
 
-import static com.winemall.simulation.SimulatedStock.EVENT;
+import static com.winemall.simulation.SimulatedStock.SALE;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
@@ -141,8 +141,8 @@ final class SaleWorld {
                     kind != SaleKind.ALLOCATION || random.nextBoolean()
                             ? Leftover.FOR_SALE
                             : new Leftover(Leftover.Destination.STAFF, null);
-            var id = i == 0 ? EVENT : new SaleId(new UUID(1, i));
-            items.add(Sale.planned(id, new Sale.Item(EVENT, i), kind, plan, leftover, START));
+            var id = i == 0 ? SALE : new SaleId(new UUID(1, i));
+            items.add(Sale.planned(id, new Sale.Item(SALE, i), kind, plan, leftover, START));
         }
         return new Offer(items);
     }

@@ -41,7 +41,7 @@ final class SimulatedStock implements SimulatedService {
     static final long PRICE = 10_000;
 
     static final ProductId WINE = new ProductId(new UUID(0, 1));
-    static final SaleId EVENT = new SaleId(new UUID(0, 2));
+    static final SaleId SALE = new SaleId(new UUID(0, 2));
 
     private final Network network;
     private final Duration skew;
@@ -68,12 +68,12 @@ final class SimulatedStock implements SimulatedService {
 
     /// Begins with units of [#WINE].
     ///
-    /// @param allotted units that only orders of [#EVENT] get
+    /// @param allotted units that only orders of [#SALE] get
     SimulatedStock(Network network, Duration skew, int units, int allotted) {
         this(network, skew);
         add(WINE, "Wine", PRICE, 1, units);
         if (allotted > 0) {
-            var allot = new AllotStock(new CommandId("allot"), EVENT, WINE, allotted, null, null);
+            var allot = new AllotStock(new CommandId("allot"), SALE, WINE, allotted, null, null);
             transaction((batch, _) -> batch.handle(allot));
         }
     }
@@ -212,9 +212,9 @@ final class SimulatedStock implements SimulatedService {
         return Following.nothing();
     }
 
-    Following endEvent() {
+    Following endSale() {
         return transaction((batch, _) ->
-                batch.handle(new ReturnAllotment(new CommandId("return"), EVENT, null, null)));
+                batch.handle(new ReturnAllotment(new CommandId("return"), SALE, null, null)));
     }
 
     private Following transaction(BiConsumer<StockBatch, Following> work) {

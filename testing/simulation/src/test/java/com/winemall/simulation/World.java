@@ -1,6 +1,6 @@
 package com.winemall.simulation;
 
-import static com.winemall.simulation.SimulatedStock.EVENT;
+import static com.winemall.simulation.SimulatedStock.SALE;
 import static com.winemall.simulation.SimulatedStock.PRICE;
 import static com.winemall.simulation.SimulatedStock.WINE;
 
@@ -199,7 +199,7 @@ final class World {
             provider.isSilent(START.plus(network.some(120_000)), SILENCE);
             life = life.plus(SILENCE);
         }
-        plan(START.plus(network.some(200_000)), () -> stock.endEvent().send(network, false));
+        plan(START.plus(network.some(200_000)), () -> stock.endSale().send(network, false));
         tick();
         network.runUntil(START.plus(life));
         makesSense();
@@ -219,7 +219,7 @@ final class World {
                 + (isKept && lostItsCoupon(order) ? " at the full price" : "")
                 + (isKept && orders.paymentOf(order.id()).amount() == 0 ? " for nothing" : "")
                 + (cash.containsKey(order.id()) ? " with cash" : "")
-                + (order.saleId() == null ? "" : " of an event")
+                + (order.saleId() == null ? "" : " of a sale")
                 + (account.wasVoided ? ", voided" : "")
                 + (account.refunded > 0 ? ", refunded" : "");
     }
@@ -272,7 +272,7 @@ final class World {
         if (random.nextInt(4) == 0) {
             var terms =
                     new Placement.Terms(
-                            OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL, EVENT, null, 0);
+                            OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL, SALE, null, 0);
             return Order.ofSale(id, customer, List.of(line), terms, ORDER_TIMES, orders.now());
         }
         return Order.placed(

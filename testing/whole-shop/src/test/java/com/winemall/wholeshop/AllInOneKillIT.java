@@ -3,7 +3,7 @@ package com.winemall.wholeshop;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/// Kills the servers and the process of all services during orders, payments and a sale event.
+/// Kills the servers and the process of all services during orders, payments and a sale.
 /// `.ci/run` runs the first two; the rush inherits the tag `nightly`.
 @Tag(OpenMall.ONE_PROCESS)
 class AllInOneKillIT {

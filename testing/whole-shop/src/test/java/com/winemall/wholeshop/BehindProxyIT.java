@@ -77,7 +77,7 @@ class BehindProxyIT {
 
     private static void buy(Page page) {
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var event = offers.event("Proxy", offers.wine("Proxy", 3), 3, Map.of("price", 52_000));
+        var sale = offers.release("Proxy", offers.wine("Proxy", 3), 3, Map.of("price", 52_000));
         var email = "kim-" + UUID.randomUUID() + "@example.com";
         var isLive = new AtomicBoolean();
         page.onWebSocket(socket -> socket.onFrameReceived(_ -> isLive.set(true)));
@@ -91,7 +91,7 @@ class BehindProxyIT {
         page.navigate(SHOP_URL + pathInMail(email, "/confirm\\?token=[\\w.-]+"));
         click(page, "Confirm");
         assertThat(page.getByText("Your email address is confirmed.")).isVisible();
-        page.navigate(SHOP_URL + "/events/" + event);
+        page.navigate(SHOP_URL + "/sales/" + sale);
         click(page, "Order one bottle");
         page.getByLabel("old enough to buy alcohol").check();
         click(page, "Pay 52,000 won");

@@ -31,9 +31,9 @@ class BuyingIT {
     private final String email = "kim-" + UUID.randomUUID() + "@example.com";
 
     @Test
-    void a_new_customer_wins_a_bottle_in_a_sale_event_and_pays(Page page) {
+    void a_new_customer_wins_a_bottle_in_a_sale_and_pays(Page page) {
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var event = offers.event("Walk", offers.wine("Walk", 3), 3, Map.of("price", 52_000));
+        var sale = offers.release("Walk", offers.wine("Walk", 3), 3, Map.of("price", 52_000));
 
         page.navigate(SHOP + "/join");
         page.getByLabel("Name").fill("Kim");
@@ -45,7 +45,7 @@ class BuyingIT {
         click(page, "Confirm");
         assertThat(page.getByText("Your email address is confirmed.")).isVisible();
 
-        page.navigate(SHOP + "/events/" + event);
+        page.navigate(SHOP + "/sales/" + sale);
         click(page, "Order one bottle");
         assertHeading(page, "You came 1st. One bottle is reserved for you");
         page.getByLabel("old enough to buy alcohol").check();

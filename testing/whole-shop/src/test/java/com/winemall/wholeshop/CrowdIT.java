@@ -70,9 +70,9 @@ class CrowdIT {
         }
     }
 
-    /// Closes the event, and runs the published verifier on its admission log.
-    private static String verification(String event, Path directory) throws IOException {
-        var path = "/api/events/" + event;
+    /// Closes the sale, and runs the published verifier on its admission log.
+    private static String verification(String sale, Path directory) throws IOException {
+        var path = "/api/sales/" + sale;
         MALL.client().post(path + "/close", MALL.admin(), Map.of()).expect(200);
         var log =
                 eventually()
@@ -81,6 +81,6 @@ class CrowdIT {
                                 Objects::nonNull);
         var file = Files.writeString(directory.resolve("admissions.ndjson"), log.body().asString());
         return new InstalledProgram(Path.of(System.getProperty("java.home"), "bin", "java"))
-                .run("../../docs/VerifyAdmissions.java", event, file.toString());
+                .run("../../docs/VerifyAdmissions.java", sale, file.toString());
     }
 }

@@ -138,8 +138,8 @@ class EveryOperationIT {
                         customer.id(),
                         "users",
                         customer.id(),
-                        "events",
-                        offers.event("Random", wine, 5),
+                        "sales",
+                        offers.release("Random", wine, 5),
                         "coupon-campaigns",
                         offers.campaign("Random", 5)));
     }

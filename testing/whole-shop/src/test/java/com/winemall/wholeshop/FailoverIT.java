@@ -127,7 +127,7 @@ class FailoverIT {
     void the_whole_server_loses_payments_refunds_and_admissions(@TempDir Path files)
             throws SQLException, IOException {
         var wine = offers.wine("Lost server", 20);
-        var release = offers.event("Lost server", offers.wine("Released", 5), 5);
+        var release = offers.release("Lost server", offers.wine("Released", 5), 5);
         var campaign = offers.campaign("Lost server", 5);
         var cancelled = buy(wine, 1);
         var refundedTwice = buy(wine, 2);
@@ -223,9 +223,9 @@ class FailoverIT {
         var withoutStock = buy(wine, 1);
         request(cancelled.customer, cancelled.path("/cancellation"), Map.of()).expect(200, 202);
         assertEnded(cancelled, CANCELLED_MAIL, REFUNDED_MAIL);
-        var release = offers.event("Moments", released, 5);
+        var release = offers.release("Moments", released, 5);
         soon().until(() ->
-                operator.get("/api/events/" + release).get("status").asString().equals("OPEN"));
+                operator.get("/api/sales/" + release).get("status").asString().equals("OPEN"));
         var orders = replicaOf(List.of("orders"));
         var lost = buy(wine, 1);
 
@@ -381,7 +381,7 @@ class FailoverIT {
     }
 
     private JsonNode enter(Customer customer, String release) {
-        return request(customer, "/api/events/" + release + "/entries", Map.of(), 201);
+        return request(customer, "/api/sales/" + release + "/entries", Map.of(), 201);
     }
 
     private Answer ship(Placed order) {
@@ -494,14 +494,14 @@ class FailoverIT {
 
     /// Closes the release, and checks a receipt against its log with the program for customers.
     private String verify(String release, String receipt, Path files) throws IOException {
-        operator.post("/api/events/" + release + "/close", Map.of());
+        operator.post("/api/sales/" + release + "/close", Map.of());
         soon().untilAsserted(() ->
-                MALL.client().get("/api/events/" + release + "/admissions", null).expect(200));
+                MALL.client().get("/api/sales/" + release + "/admissions", null).expect(200));
         var log =
                 download(
-                        "/api/events/" + release + "/admissions",
+                        "/api/sales/" + release + "/admissions",
                         files.resolve("admissions.ndjson"));
-        var keys = download("/api/events/receipt-keys", files.resolve("keys.json"));
+        var keys = download("/api/sales/receipt-keys", files.resolve("keys.json"));
         return new InstalledProgram(Path.of(System.getProperty("java.home"), "bin", "java"))
                 .run("../../docs/VerifyAdmissions.java", release, log, receipt, keys);
     }

@@ -49,7 +49,7 @@ class GeneratedClientIT {
     void a_client_with_the_generators_defaults_sends_only_the_lists_that_its_program_has_set(
             @TempDir Path client) throws Exception {
         var generated = new GeneratedClient(DOCUMENT, client, SHOP);
-        generated.generate("Cancellation:Entry:Event:Product:Refund");
+        generated.generate("Cancellation:Entry:Sale:Product:Refund");
         var customer = CustomerFactory.make(1, MALL.admin()).getFirst().accessToken();
 
         var output =

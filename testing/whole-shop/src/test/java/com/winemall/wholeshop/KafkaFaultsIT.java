@@ -354,7 +354,7 @@ class KafkaFaultsIT {
                         "endsAt",
                         now.plus(Duration.ofDays(3)).toString());
         var id =
-                mall.post("/api/events", MALL.admin(), plan)
+                mall.post("/api/sales", MALL.admin(), plan)
                         .expect(201)
                         .body()
                         .get("id")
@@ -368,7 +368,7 @@ class KafkaFaultsIT {
                                 .asString()
                                 .equals("OPEN"));
         mall.put(
-                        "/api/events/" + id + "/allocations",
+                        "/api/sales/" + id + "/allocations",
                         MALL.admin(),
                         List.of(Map.of("email", customer.email(), "quantity", 2)))
                 .expect(200);

@@ -97,7 +97,7 @@ class RealPageIT {
     void a_winner_of_six_wines(Page page) throws Exception {
         var wines = IntStream.range(0, 6).mapToObj(it -> offers.wine("Real " + it, 2)).toList();
         var id = offers.plannedOffer("Real", wines, 2, 1, false, Instant.now().plusSeconds(600));
-        MALL.client().post("/api/events/" + id + "/open", MALL.admin(), Map.of()).expect(200);
+        MALL.client().post("/api/sales/" + id + "/open", MALL.admin(), Map.of()).expect(200);
         var sale = new Sale(Sale.Kind.RELEASE, id, "", wines, 2, Instant.now());
         setCookies(page, "access", real.accessToken(), Instant.now().plusSeconds(600));
         page.addInitScript(Choice.oneOfEach(sale).script());
@@ -127,7 +127,7 @@ class RealPageIT {
                 """);
         var winner = CustomerFactory.make(1, MALL.admin()).getFirst();
         MALL.client()
-                .post("/api/events/" + sale.id() + "/entries", winner.accessToken(), Map.of())
+                .post("/api/sales/" + sale.id() + "/entries", winner.accessToken(), Map.of())
                 .expect(201);
         open(page, sale);
         click(page, ORDER);
@@ -168,7 +168,7 @@ class RealPageIT {
         var wine = offers.wine("Real", bottles);
         return new Sale(
                 Sale.Kind.RELEASE,
-                offers.event("Real", wine, bottles),
+                offers.release("Real", wine, bottles),
                 "",
                 List.of(wine),
                 bottles,

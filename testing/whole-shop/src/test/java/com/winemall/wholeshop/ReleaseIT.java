@@ -47,54 +47,54 @@ class ReleaseIT {
                         start.toString(),
                         "endsAt",
                         start.plusSeconds(60).toString());
-        var id = post("/api/events", plan).expect(201).body().get("id").asString();
-        var event = "/api/events/" + id;
+        var id = post("/api/sales", plan).expect(201).body().get("id").asString();
+        var sale = "/api/sales/" + id;
         var customers = CustomerFactory.make(2, MALL.admin());
         var first = customers.getFirst();
         var waitlisted = customers.getLast();
 
-        eventually(TIMEOUT).until(() -> get(event).path("missing").asInt(0) == 1);
-        post(product + "/receipts", Map.of("quantity", 3, "reference", "pallet", "eventId", id))
+        eventually(TIMEOUT).until(() -> get(sale).path("missing").asInt(0) == 1);
+        post(product + "/receipts", Map.of("quantity", 3, "reference", "pallet", "saleId", id))
                 .expect(200);
-        eventually(TIMEOUT).until(() -> !get(event).has("missing"));
+        eventually(TIMEOUT).until(() -> !get(sale).has("missing"));
         assertThat(get(product).get("available").asInt()).isZero();
         MALL.client().patch(product, MALL.admin(), Map.of("forSale", false)).expect(200);
-        post(event + "/open", Map.of()).expect(200);
-        var paid = payable(enter(event, first).expect(201).body());
+        post(sale + "/open", Map.of()).expect(200);
+        var paid = payable(enter(sale, first).expect(201).body());
         MALL.client()
                 .post(
                         paid + "/payment",
                         first.accessToken(),
                         Map.of("method", "CARD", "token", "tok_ok"))
                 .expect(200, 202);
-        enter(event, waitlisted).expect(202);
+        enter(sale, waitlisted).expect(202);
 
         eventually(TIMEOUT)
                 .until(() ->
-                        MALL.client().patch(event, MALL.admin(), Map.of("quantity", 3)).status()
+                        MALL.client().patch(sale, MALL.admin(), Map.of("quantity", 3)).status()
                                 == 200);
         var served =
                 payable(
                         eventually(TIMEOUT)
                                 .until(
-                                        () -> own(event + "/entries/me", waitlisted),
+                                        () -> own(sale + "/entries/me", waitlisted),
                                         it -> it.has("orderId")));
         var due = Instant.parse(get(served).get("paymentDueAt").asString());
         assertThat(due).isAfter(Instant.now().plus(Duration.ofHours(23)));
         assertThat(due.atZone(ZoneId.of("Asia/Seoul")).getHour()).isBetween(9, 21);
 
         MALL.client()
-                .put(event + "/allocation-requests/me", first.accessToken(), Map.of("quantity", 2))
+                .put(sale + "/allocation-requests/me", first.accessToken(), Map.of("quantity", 2))
                 .expect(200);
-        post(event + "/close", Map.of()).expect(200);
+        post(sale + "/close", Map.of()).expect(200);
         var request =
                 eventually(TIMEOUT)
-                        .until(() -> own(event + "/allocation-requests/me", first), it -> it.has("orderId"));
+                        .until(() -> own(sale + "/allocation-requests/me", first), it -> it.has("orderId"));
         assertThat(request.get("granted").asInt()).isEqualTo(1);
         var granted = payable(request);
         MALL.auditHolds();
 
-        post(event + "/cancellation", Map.of("message", "The pallet fell.")).expect(200);
+        post(sale + "/cancellation", Map.of("message", "The pallet fell.")).expect(200);
         eventually(TIMEOUT)
                 .until(() ->
                         get(product + "/stock").get("onHand").asInt() == 3
@@ -131,11 +131,11 @@ class ReleaseIT {
                         start.toString(),
                         "endsAt",
                         start.plusSeconds(60).toString());
-        var event =
-                "/api/events/" + post("/api/events", plan).expect(201).body().get("id").asString();
-        post(event + "/open", Map.of()).expect(200);
+        var sale =
+                "/api/sales/" + post("/api/sales", plan).expect(201).body().get("id").asString();
+        post(sale + "/open", Map.of()).expect(200);
         var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
-        var order = payable(enter(event, customer).expect(201).body());
+        var order = payable(enter(sale, customer).expect(201).body());
         MALL.client()
                 .post(
                         order + "/payment",
@@ -149,7 +149,7 @@ class ReleaseIT {
         var refusal = post(order + "/replacements", bottle).expect(409).body();
 
         assertThat(refusal.get("code").asString()).isEqualTo("NO_STOCK_TO_REPLACE");
-        MALL.client().patch(event, MALL.admin(), Map.of("quantity", 5)).expect(200);
+        MALL.client().patch(sale, MALL.admin(), Map.of("quantity", 5)).expect(200);
         eventually(TIMEOUT).until(() -> get("/api/products/" + wine).get("available").asInt() == 1);
         post(order + "/replacements", bottle).expect(202);
         eventually(TIMEOUT)
@@ -157,7 +157,7 @@ class ReleaseIT {
                         get(order + "/replacements")
                                 .findValuesAsString("status")
                                 .equals(List.of("PREPARING")));
-        post(event + "/close", Map.of()).expect(200);
+        post(sale + "/close", Map.of()).expect(200);
     }
 
     /// @return the path of the order, once it can be paid
@@ -167,8 +167,8 @@ class ReleaseIT {
         return order;
     }
 
-    private static Answer enter(String event, Customer customer) {
-        return MALL.client().post(event + "/entries", customer.accessToken(), Map.of());
+    private static Answer enter(String sale, Customer customer) {
+        return MALL.client().post(sale + "/entries", customer.accessToken(), Map.of());
     }
 
     private static JsonNode own(String path, Customer customer) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/// Customers enter a sale event and claim coupons, each with two requests, while parts are killed
+/// Customers enter a sale and claim coupons, each with two requests, while parts are killed
 /// (SIGKILL) and started again. Every confirmed admission has to be kept, no others may exist, and
 /// the audits have to hold.
 ///
@@ -98,10 +98,10 @@ class RushKillIT {
         var customers = CustomerFactory.make(CROWD, MALL.admin());
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Rushed", UNITS);
-        var event = "/api/events/" + offers.event("Rush", wine, UNITS, Map.of("waitingLine", true));
+        var sale = "/api/sales/" + offers.release("Rush", wine, UNITS, Map.of("waitingLine", true));
         var campaign = "/api/coupon-campaigns/" + offers.campaign("Rush", COUPONS);
         var answers = new CountDownLatch(ANSWERS_BEFORE_THE_BLOW);
-        var entries = new Clicks(event + "/entries", answers);
+        var entries = new Clicks(sale + "/entries", answers);
         var claims = new Clicks(campaign + "/claims", answers);
 
         long began = System.nanoTime();
@@ -119,7 +119,7 @@ class RushKillIT {
             }
         }
         OUT.println(
-                "%s: %d clicks answered in %.1f s; event %s, campaign %s"
+                "%s: %d clicks answered in %.1f s; sale %s, campaign %s"
                         .formatted(
                                 blow,
                                 entries.told.size() + claims.told.size(),
@@ -127,13 +127,13 @@ class RushKillIT {
                                 entries.counts(),
                                 claims.counts()));
 
-        theEntriesAreTrue(event, entries);
+        theEntriesAreTrue(sale, entries);
         theClaimsAreTrue(campaign, claims);
         MALL.auditHolds();
     }
 
-    private static void theEntriesAreTrue(String event, Clicks entries) {
-        var me = event + "/entries/me";
+    private static void theEntriesAreTrue(String sale, Clicks entries) {
+        var me = sale + "/entries/me";
         var admitted = entries.thoseWith("orderId");
         assertThat(admitted).hasSize(UNITS);
         assertThat(admitted.values().stream().map(told -> number(me, told)).sorted())
@@ -142,7 +142,7 @@ class RushKillIT {
                 .untilAsserted(
                         () -> assertThat(admitted.values()).allSatisfy(RushKillIT::hasItsOrder));
         theRestWaits(entries, admitted, me);
-        driftIsNone(event);
+        driftIsNone(sale);
     }
 
     private static void theClaimsAreTrue(String campaign, Clicks claims) {
@@ -222,7 +222,7 @@ class RushKillIT {
         }
     }
 
-    /// All requests for one event or campaign.
+    /// All requests for one sale or campaign.
     private static final class Clicks {
 
         private final String path;

@@ -91,11 +91,11 @@ final class ShopCalls {
     }
 
     Answer enter(String sale, Customer customer) {
-        return client.post("/api/events/" + sale + "/entries", customer.accessToken(), Map.of());
+        return client.post("/api/sales/" + sale + "/entries", customer.accessToken(), Map.of());
     }
 
     Answer entryIn(String sale, Customer customer) {
-        return client.get("/api/events/" + sale + "/entries/me", customer.accessToken())
+        return client.get("/api/sales/" + sale + "/entries/me", customer.accessToken())
                 .expect(200);
     }
 

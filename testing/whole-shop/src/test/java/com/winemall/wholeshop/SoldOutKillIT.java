@@ -54,8 +54,8 @@ class SoldOutKillIT {
         clients = gateways.stream().map(it -> client(it.ports().getFirst()).patient()).toList();
         var offers = new OfferClient(MALL.client(), MALL.admin());
         release =
-                "/api/events/"
-                        + offers.event("Sold out", offers.wine("Sold out", BOTTLES), BOTTLES);
+                "/api/sales/"
+                        + offers.release("Sold out", offers.wine("Sold out", BOTTLES), BOTTLES);
     }
 
     @AfterEach

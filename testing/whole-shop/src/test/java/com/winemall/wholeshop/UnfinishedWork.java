@@ -194,12 +194,12 @@ final class UnfinishedWork {
         var unpaid = shop.awaitAdmission(release, next);
         return () -> {
             shop.awaitStatus(unpaid, "TIMEOUT");
-            shop.await("/api/events/" + release, it -> it.get("remaining").asInt() == 1);
+            shop.await("/api/sales/" + release, it -> it.get("remaining").asInt() == 1);
         };
     }
 
     private String releaseOfOneBottle(Map<String, Object> terms) {
-        return shop.offers().event("Release", shop.offers().wine("Released", 1), 1, terms);
+        return shop.offers().release("Release", shop.offers().wine("Released", 1), 1, terms);
     }
 
     Rest ballotWithEntries() {
@@ -207,13 +207,13 @@ final class UnfinishedWork {
         var dates = Map.of("entriesUntil", entriesUntil, "drawAt", entriesUntil.plusSeconds(10));
         var wine = shop.offers().wine("Drawn", 2);
         var terms = Map.of("kind", "BALLOT", "ballot", dates);
-        var ballot = shop.offers().plannedEvent("Ballot", wine, 2, Instant.now(), terms);
-        shop.awaitStatus("/api/events/" + ballot, "OPEN");
+        var ballot = shop.offers().plannedRelease("Ballot", wine, 2, Instant.now(), terms);
+        shop.awaitStatus("/api/sales/" + ballot, "OPEN");
         var entrants = Stream.generate(shop::newCustomer).limit(5).toList();
         entrants.forEach(it -> shop.enter(ballot, it).expect(202));
         return () -> {
             shop.await(
-                    "/api/events/" + ballot,
+                    "/api/sales/" + ballot,
                     it -> it.at("/ballot/stage").asString().equals("DRAWN"));
 
             var byWin =
@@ -320,7 +320,7 @@ final class UnfinishedWork {
         var member = CustomerFactory.withLogins(1, 0, shop.admin()).getFirst();
         var tomorrow = Instant.now().plus(Duration.ofDays(1));
         var wine = shop.offers().wine("Awaited", 1);
-        var release = shop.offers().plannedEvent("Awaited", wine, 1, tomorrow, Map.of());
+        var release = shop.offers().plannedRelease("Awaited", wine, 1, tomorrow, Map.of());
         Chromium.addAuthenticator(page);
         page.addInitScript("localStorage.setItem('language', 'en')");
         page.navigate(SHOP_URL + "/login?then=/account");
@@ -332,10 +332,10 @@ final class UnfinishedWork {
         page.locator("details[open]").getByLabel("Current password").fill(member.password());
         click(page, "Create passkey");
         assertThat(page.getByText("Passkey: Laptop")).isVisible();
-        page.navigate(SHOP_URL + "/events/" + release);
+        page.navigate(SHOP_URL + "/sales/" + release);
         page.evaluate("window.isOfPreviousVersion = true");
         return () -> {
-            shop.post("/api/events/" + release + "/open", Map.of()).expect(200);
+            shop.post("/api/sales/" + release + "/open", Map.of()).expect(200);
             click(page, "Order one bottle");
             assertHeading(page, "You came 1st. One bottle is reserved for you");
             assertThat(page.evaluate("window.isOfPreviousVersion")).isEqualTo(true);

@@ -131,7 +131,7 @@ class UpdateIT {
         shop.logIn();
         var offers = shop.offers();
         var customer = shop.newCustomer();
-        var release = offers.event("Stage", offers.wine("Stage", 1), 1);
+        var release = offers.release("Stage", offers.wine("Stage", 1), 1);
         var won = shop.pay(customer, shop.orderOf(shop.enter(release, customer).expect(201)));
         var refusal = shop.enter(release, shop.newCustomer()).expect(409).body();
         assertThat(refusal.get("code").asString()).as(stage).isEqualTo("SOLD_OUT");

@@ -117,7 +117,7 @@ record YearOfOrders(String order, String customer, String release) {
                 from %2$s;
                 insert into sale_entry (id, sale_id, customer_id, outcome, decided_at)
                 select gen_random_uuid(), '%1$s', copy_customer::uuid, outcome, now()
-                from %2$s, unnest(array['EVENT_NOT_OPEN', 'SOLD_OUT', 'EVENT_CLOSED']) as outcome;
+                from %2$s, unnest(array['SALE_NOT_OPEN', 'SOLD_OUT', 'SALE_CLOSED']) as outcome;
                 analyze place, sale_entry, withdrawal, returned_money
                 """
                         .formatted(release, copies(CUSTOMERS)));

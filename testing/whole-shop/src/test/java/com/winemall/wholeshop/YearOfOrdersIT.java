@@ -98,8 +98,8 @@ class YearOfOrdersIT {
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Year", 10);
         var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
-        var release = offers.event("Year", wine, 1);
-        post("/api/events/" + release + "/close", MALL.admin(), Map.of());
+        var release = offers.release("Year", wine, 1);
+        post("/api/sales/" + release + "/close", MALL.admin(), Map.of());
         var order = delivered(wine, customer);
         eventually()
                 .until(() ->
@@ -115,7 +115,7 @@ class YearOfOrdersIT {
         new YearOfOrders(order, customer.id(), release).fill();
         var allocation =
                 post(
-                        "/api/events",
+                        "/api/sales",
                         MALL.admin(),
                         Map.of(
                                 "kind",
@@ -135,7 +135,7 @@ class YearOfOrdersIT {
                 post(
                         "/api/announcements",
                         MALL.admin(),
-                        Map.of("subject", words, "message", words, "eventId", allocation));
+                        Map.of("subject", words, "message", words, "saleId", allocation));
         // A webhook needs a recent login.
         MALL.logIn();
         var webhook =
@@ -169,9 +169,9 @@ class YearOfOrdersIT {
                 order,
                 "/console/customers/",
                 YearOfOrders.CALLER,
-                "/console/events/plan/",
+                "/console/sales/plan/",
                 release,
-                "/console/events/",
+                "/console/sales/",
                 release,
                 "/console/allocations/",
                 allocation,

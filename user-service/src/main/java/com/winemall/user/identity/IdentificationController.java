@@ -67,7 +67,7 @@ class IdentificationController {
                     """
                     Marks the user as `adult`. Until then, orders are rejected with
                     `ADULT_CHECK_REQUIRED`, unless `age.adultCheck` is `OFF`. If a person has
-                    several accounts, only one is eligible for each sale event and campaign; the
+                    several accounts, only one is eligible for each sale and campaign; the
                     others receive `INELIGIBLE`.
 
                     `UNDER_AGE` also withdraws marketing consent. `IDENTIFICATION_INCOMPLETE` means

@@ -26,7 +26,7 @@ public sealed interface SaleNotice extends Message {
     /// new one. An allocation counts its notices, and gives each one the next number.
     long ticket();
 
-    String eventName();
+    String saleName();
 
     @Override
     default String key() {
@@ -43,7 +43,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             String message,
             Instant at,
             @Nullable LocalizedText wine)
@@ -57,7 +57,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             long position,
             Instant at,
             @Nullable LocalizedText wine)
@@ -69,7 +69,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             Instant at,
             @Nullable LocalizedText wine)
             implements SaleNotice {}
@@ -85,7 +85,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             List<OfferedShare> shares,
             @Nullable Integer minimumBottles,
             Instant until,
@@ -105,7 +105,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             List<OfferedShare> shares,
             @Nullable Integer minimumBottles,
             Instant until,
@@ -137,7 +137,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             Instant at,
             @Nullable LocalizedText wine)
             implements SaleNotice {}
@@ -153,7 +153,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             List<EnteredItem> items,
             Instant listClosesAt,
             Instant drawAt,
@@ -176,7 +176,7 @@ public sealed interface SaleNotice extends Message {
     /// @param ticket the value of `at` in microseconds since the Unix epoch
     @WireName("BallotEntryWithdrawn")
     record BallotEntryWithdrawn(
-            SaleId saleId, CustomerId customerId, long ticket, String eventName, Instant at)
+            SaleId saleId, CustomerId customerId, long ticket, String saleName, Instant at)
             implements SaleNotice {}
 
     /// The list of a ballot has closed, and has a line for the customer's entry.
@@ -189,7 +189,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             String listHash,
             Instant drawAt,
             String receipt,
@@ -206,7 +206,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             Instant until,
             boolean excluded,
             Instant at,
@@ -224,7 +224,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             boolean getsSome,
             Instant until,
             Instant at,
@@ -242,7 +242,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             String reason,
             Instant until,
             Instant at)
@@ -253,7 +253,7 @@ public sealed interface SaleNotice extends Message {
     /// @param ticket the value of `at` in microseconds since the Unix epoch
     @WireName("BallotEntryReadmitted")
     record BallotEntryReadmitted(
-            SaleId saleId, CustomerId customerId, long ticket, String eventName, Instant at)
+            SaleId saleId, CustomerId customerId, long ticket, String saleName, Instant at)
             implements SaleNotice {}
 
     /// An allocation has ended without a unit for the customer's request.
@@ -262,7 +262,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId,
             CustomerId customerId,
             long ticket,
-            String eventName,
+            String saleName,
             Instant at,
             @Nullable LocalizedText wine)
             implements SaleNotice {}

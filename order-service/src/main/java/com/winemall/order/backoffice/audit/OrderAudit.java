@@ -58,7 +58,7 @@ class OrderAudit {
     /// Provides the sales, which the audit of the whole shop compares with the stock. KEPT is
     /// reported as SETTLED, because both mean that the sale has ended and still has its units.
     @Bean
-    AuditFacts saleEvents() {
+    AuditFacts sales() {
         return new AuditFacts(
                 "sales",
                 """

@@ -76,8 +76,8 @@ class CustomerController {
                     days after the sale.
                     """)
     @RolesAllowed("SUPPORT")
-    @GetMapping("/{id}/events")
-    List<Participation> events(@PathVariable UUID id) {
+    @GetMapping("/{id}/participations")
+    List<Participation> participations(@PathVariable UUID id) {
         return participations.of(new CustomerId(id));
     }
 

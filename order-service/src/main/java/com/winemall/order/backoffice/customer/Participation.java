@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A customer's activity in a sale, and its outcome.
 ///
-/// @param eventId the sale ID
+/// @param saleId the sale ID
 /// @param name the sale name
 /// @param quantity the total units in the sale, across all wines
 /// @param opensAt when the sale opens
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param requested the units requested beyond the purchase limit or share
 /// @param granted the requested units that were granted; their orders are included in `orders`
 record Participation(
-        SaleId eventId,
+        SaleId saleId,
         String name,
         int quantity,
         Instant opensAt,
@@ -55,8 +55,8 @@ record Participation(
         SOLD_OUT,
         ALREADY_ENTERED,
         INELIGIBLE,
-        EVENT_NOT_OPEN,
-        EVENT_CLOSED,
+        SALE_NOT_OPEN,
+        SALE_CLOSED,
         /// The customer has a lot in a ballot. What it has won is among the orders.
         LOT_ENTERED,
         LOT_WITHDRAWN,

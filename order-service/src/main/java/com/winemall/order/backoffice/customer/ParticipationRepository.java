@@ -35,7 +35,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 class ParticipationRepository {
 
-    private static final int EVENTS_MAX = 20;
+    private static final int SALES_MAX = 20;
 
     private final JdbcClient jdbc;
     private final OrderRepository orders;
@@ -62,7 +62,7 @@ class ParticipationRepository {
                                    allocation_request.quantity as requested, allocation_request.granted
                             from sale
                             left join allocation_request on allocation_request.sale_id = sale.id and customer_id = :customer
-                            where kind <> 'ALLOCATION' and offer_id = any(:events::uuid[])
+                            where kind <> 'ALLOCATION' and offer_id = any(:sales::uuid[])
                                or offer_id in (select offer_id from sale
                                                where kind = 'RELEASE' and opens_at <= :now and price is not null
                                                  and deleted_at is null
@@ -98,12 +98,12 @@ class ParticipationRepository {
                         """)
                 .param("customer", customer.value())
                 .param(
-                        "events",
+                        "sales",
                         Stream.concat(attempts.keySet().stream(), ordered.keySet().stream())
                                 .map(UUID::toString)
                                 .toArray(String[]::new))
                 .param("now", utc(clock.instant()))
-                .param("max", EVENTS_MAX)
+                .param("max", SALES_MAX)
                 .query((row, _) -> {
                     var id = row.getObject("id", UUID.class);
                     return participation(
@@ -166,7 +166,7 @@ class ParticipationRepository {
                         where sale_id = any(array(select id from sale where deleted_at is null))
                           and customer_id = :customer
                           and outcome in ('SOLD_OUT', 'ALREADY_ENTERED', 'INELIGIBLE',
-                                          'EVENT_NOT_OPEN', 'EVENT_CLOSED')
+                                          'SALE_NOT_OPEN', 'SALE_CLOSED')
                         union all
                         select offer_id, entered_at,
                                case when withdrawn then 'LOT_WITHDRAWN'
@@ -199,7 +199,7 @@ class ParticipationRepository {
     /// Groups the customer's orders by their sale. An order for an allocation request that staff
     /// granted has no `sale_id`, so its sale is taken from the request.
     private Map<UUID, List<OrderView>> orders(CustomerId customer) {
-        var events =
+        var sales =
                 jdbc
                         .sql(
                                 """
@@ -221,11 +221,11 @@ class ParticipationRepository {
                         .list()
                         .stream()
                         .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
-        return orders.findAll(events.keySet()).stream()
+        return orders.findAll(sales.keySet()).stream()
                 .sorted(Comparator.comparing(Order::placedAt))
                 .collect(
                         groupingBy(
-                                order -> Objects.requireNonNull(events.get(order.id())),
+                                order -> Objects.requireNonNull(sales.get(order.id())),
                                 mapping(OrderView::forStaff, toList())));
     }
 }

@@ -89,10 +89,10 @@ record SalesReport(
 
     /// A sale referenced by a report.
     ///
-    /// @param eventId the sale ID
+    /// @param saleId the sale ID
     /// @param name the sale name
     /// @param allocation true for an allocation, false for a release or ballot
-    record ReportedSale(SaleId eventId, String name, boolean allocation) {}
+    record ReportedSale(SaleId saleId, String name, boolean allocation) {}
 
     /// The sales of one day.
     ///

@@ -54,7 +54,7 @@ class SalesReportController {
                     """
                     Reports sales by wine, customer, sale and day for up to a year, on the same
                     basis as the payment statement. The period is optional when filtering by
-                    `eventId`. Each list is truncated to the `limit` rows with the highest `gross`.
+                    `saleId`. Each list is truncated to the `limit` rows with the highest `gross`.
                     Deleted customers have no `name`. Request the `.xlsx` media type to export all
                     rows as a workbook.
                     """)
@@ -65,7 +65,7 @@ class SalesReportController {
             HttpServletRequest request,
             SalesFilter filter,
             @RequestParam(defaultValue = "100") @Min(1) @Max(10_000) int limit) {
-        KnownParameters.require(request, "from", "until", "eventId", "limit");
+        KnownParameters.require(request, "from", "until", "saleId", "limit");
         return reports.of(scope(filter), workbooks.names(caller, request), limit);
     }
 
@@ -74,7 +74,7 @@ class SalesReportController {
     @GetMapping(path = PATH, produces = XlsxWriter.TYPE)
     ResponseEntity<StreamingResponseBody> workbook(
             Caller caller, HttpServletRequest request, SalesFilter filter) {
-        KnownParameters.require(request, "from", "until", "eventId", "limit");
+        KnownParameters.require(request, "from", "until", "saleId", "limit");
         var scope = scope(filter);
         return workbooks.download(
                 "sales.xlsx",
@@ -91,14 +91,14 @@ class SalesReportController {
     private SalesReportService.Scope scope(SalesFilter filter) {
         var from = filter.from();
         var until = filter.until();
-        var id = filter.eventId() == null ? null : new SaleId(filter.eventId());
+        var id = filter.saleId() == null ? null : new SaleId(filter.saleId());
         var sale =
                 id == null
                         ? null
                         : reports.sale(id)
                                 .orElseThrow(() ->
                                         ProblemException.invalid(
-                                                "eventId",
+                                                "saleId",
                                                 "must be the id of a release or an allocation"));
         if (from != null && until != null) {
             return new SalesReportService.Scope(
@@ -111,7 +111,7 @@ class SalesReportController {
         if (sale == null || from != null || until != null) {
             throw ProblemException.invalid(
                     from == null ? "from" : "until",
-                    "must be given; only with eventId may both days be left out");
+                    "must be given; only with saleId may both days be left out");
         }
         return SalesReportService.Scope.wholeSale(sale, movements.ledger(DateRange.UNBOUNDED, id));
     }
@@ -120,10 +120,10 @@ class SalesReportController {
     ///
     /// @param from the first day of the period, in the shop's time zone
     /// @param until the last day of the period, in the shop's time zone
-    /// @param eventId the sale ID to filter by
+    /// @param saleId the sale ID to filter by
     @ParameterObject
     record SalesFilter(
             @Nullable @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate from,
             @Nullable @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate until,
-            @Nullable UUID eventId) {}
+            @Nullable UUID saleId) {}
 }

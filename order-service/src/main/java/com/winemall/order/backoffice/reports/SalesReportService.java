@@ -134,12 +134,12 @@ class SalesReportService {
     private Map<SaleId, ReportedSale> sales(List<SaleId> ids) {
         return jdbc
                 .sql(
-                        "select id as event_id, name, kind = 'ALLOCATION' as allocation from sale where id = offer_id and id = any(:ids::uuid[])")
+                        "select id as sale_id, name, kind = 'ALLOCATION' as allocation from sale where id = offer_id and id = any(:ids::uuid[])")
                 .param("ids", texts(ids, SaleId::value))
                 .query(RecordMapper.of(ReportedSale.class))
                 .list()
                 .stream()
-                .collect(Collectors.toMap(ReportedSale::eventId, it -> it));
+                .collect(Collectors.toMap(ReportedSale::saleId, it -> it));
     }
 
     /// What a report is about. The days are both given or both null.

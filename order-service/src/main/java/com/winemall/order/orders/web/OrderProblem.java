@@ -22,7 +22,7 @@ public interface OrderProblem {
             new Problem(
                     "CONFLICT_OF_INTEREST",
                     403,
-                    "Staff cannot both enter an event and decide about it");
+                    "Staff cannot both enter a sale and decide about it");
     Problem NOT_CANCELLABLE = new Problem("NOT_CANCELLABLE", 409, "The order cannot be cancelled");
     Problem PAYMENT_DECLINED = new Problem("PAYMENT_DECLINED", 402, "The payment was declined");
     Problem PAYMENT_ACTION_REQUIRED =

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 /// @param directPayment the offline payment details; present once payment at pick-up or by bank
 ///   transfer is selected
 /// @param position the position in the backorder queue, starting at 1
-/// @param eventId the sale ID; absent for catalogue orders
+/// @param saleId the sale ID; absent for catalogue orders
 /// @param minimumBottles the number of bottles that must remain if the customer cancels items;
 ///   absent if there is no minimum
 /// @param shipment the carrier and tracking details, once shipped
@@ -98,7 +98,7 @@ public record OrderView(
         @Nullable Instant graceEndsAt,
         @Nullable OfflinePaymentView directPayment,
         @Nullable Integer position,
-        @Nullable SaleId eventId,
+        @Nullable SaleId saleId,
         @Nullable Integer minimumBottles,
         @Nullable ShipmentView shipment,
         @Nullable Fulfilment fulfilment,

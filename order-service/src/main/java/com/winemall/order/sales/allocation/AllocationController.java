@@ -74,7 +74,7 @@ class AllocationController {
                     """
                     Returns the allocations offered to the caller, newest first, including ended
                     ones. `items` lists the wines offered so far. Order a share with `POST
-                    /api/events/{id}/entries`.
+                    /api/sales/{id}/entries`.
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me")
@@ -137,7 +137,7 @@ class AllocationController {
 
     @Operation(
             summary = "List allocations",
-            description = "Returns all allocations. `GET /api/events` does not include them.")
+            description = "Returns all allocations. `GET /api/sales` does not include them.")
     @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<AllocationView> list(@Valid Paging paging) {
@@ -162,7 +162,7 @@ class AllocationController {
                     `items` lists each wine. The allocation is `OPEN` if any of its wines is.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}")
     AllocationView one(@PathVariable UUID id) {
         return view(known.allocation(id));
@@ -178,7 +178,7 @@ class AllocationController {
                     release. Fails with `WRONG_STATUS` once the units have been transferred.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
+    @ProblemCodes({"404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @PutMapping("/{id}/leftover")
     AllocationView choose(
             @PathVariable UUID id,
@@ -197,7 +197,7 @@ class AllocationController {
     /// An allocation offered to the current customer. Top-level wine fields describe the first
     /// item.
     ///
-    /// @param eventId the sale ID
+    /// @param saleId the sale ID
     /// @param name the allocation name
     /// @param productId the product ID
     /// @param price the unit price, in minor units of the shop's currency
@@ -211,7 +211,7 @@ class AllocationController {
     /// @param minimumBottles the minimum order size in bottles, if any
     /// @param items the wines offered to the customer
     record OwnAllocation(
-            SaleId eventId,
+            SaleId saleId,
             String name,
             ProductId productId,
             long price,

@@ -31,7 +31,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 
 /// Shows staff the list of an allocation, as JSON or as a file.
 @RestController
-@RequestMapping("/api/events/{id}/allocations")
+@RequestMapping("/api/sales/{id}/allocations")
 @Tag(name = "List")
 class AllocationListController {
 
@@ -55,7 +55,7 @@ class AllocationListController {
     /// @param productId the product ID of the wine for the top-level fields; defaults to the first
     ///   wine
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping
     List<ListedShare> shares(
             @PathVariable UUID id,
@@ -105,7 +105,7 @@ class AllocationListController {
                     Returns 503 if user-service is unavailable.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping(produces = CSV)
     ResponseEntity<StreamingResponseBody> download(
             @PathVariable UUID id, HttpServletRequest request) {

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// Shows staff what has happened in an allocation.
 @RestController
-@RequestMapping("/api/events/{id}/allocations")
+@RequestMapping("/api/sales/{id}/allocations")
 @Tag(name = "List")
 class AllocationLogController {
 
@@ -38,7 +38,7 @@ class AllocationLogController {
             summary = "List an allocation's activity",
             description = "Returns the log for one wine in the allocation, newest first.")
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/log")
     PageOf<LoggedAction> log(
             @PathVariable UUID id,

@@ -47,7 +47,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// Lets staff give out bottles of an allocation. The member is looked up before the transaction.
 @RestController
-@RequestMapping("/api/events/{id}/allocations")
+@RequestMapping("/api/sales/{id}/allocations")
 @Tag(name = "List")
 class GrantController {
 
@@ -92,7 +92,7 @@ class GrantController {
     @ProblemCodes({
         "403 ADULT_CHECK_REQUIRED",
         "403 CONFLICT_OF_INTEREST",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 OVER_ALLOCATED",
         "409 SHOP_CLOSED",
         "409 WRONG_STATUS",

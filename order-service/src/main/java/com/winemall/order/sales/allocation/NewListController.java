@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// Replaces the list of an allocation. Members are looked up before a transaction begins.
 @RestController
-@RequestMapping("/api/events/{id}/allocations")
+@RequestMapping("/api/sales/{id}/allocations")
 @Tag(name = "List")
 class NewListController {
 
@@ -92,7 +92,7 @@ class NewListController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 OVER_ALLOCATED",
         "409 WRONG_STATUS"
     })
@@ -118,7 +118,7 @@ class NewListController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 OVER_ALLOCATED",
         "409 WRONG_STATUS"
     })
@@ -142,7 +142,7 @@ class NewListController {
             summary = "Preview an allocation file's columns",
             description = "Returns the column mapping for a file without importing it.")
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND"})
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 SALE_NOT_FOUND"})
     @PostMapping(
             path = "/columns",
             consumes = {CSV, FILE})
@@ -156,12 +156,12 @@ class NewListController {
             summary = "Validate an allocation list",
             description =
                     """
-                    Takes the same file as `PUT /api/events/{id}/allocations`, and returns each
+                    Takes the same file as `PUT /api/sales/{id}/allocations`, and returns each
                     row's customer or `fault`, plus `quantities` for multiple wines. The list is not
                     saved, but the column mapping is remembered.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND"})
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 SALE_NOT_FOUND"})
     @PostMapping(
             path = "/preview",
             consumes = {CSV, FILE})

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /// Gives staff a first draft of the list of an allocation.
 @RestController
-@RequestMapping("/api/events/{id}/allocations")
+@RequestMapping("/api/sales/{id}/allocations")
 @Tag(name = "List")
 class SuggestionController {
 
@@ -66,7 +66,7 @@ class SuggestionController {
                     for the top-level fields.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/suggestion")
     SuggestedList suggest(
             HttpServletRequest request,

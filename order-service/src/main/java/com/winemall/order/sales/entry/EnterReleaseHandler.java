@@ -238,8 +238,8 @@ public class EnterReleaseHandler {
         return switch (answer) {
             case AdmissionResult.AlreadyIn _ -> EntryOutcome.ALREADY_ENTERED;
             case AdmissionResult.SoldOut _ -> EntryOutcome.SOLD_OUT;
-            case AdmissionResult.NotOpen _, AdmissionResult.Paused _ -> EntryOutcome.EVENT_NOT_OPEN;
-            case AdmissionResult.Closed _ -> EntryOutcome.EVENT_CLOSED;
+            case AdmissionResult.NotOpen _, AdmissionResult.Paused _ -> EntryOutcome.SALE_NOT_OPEN;
+            case AdmissionResult.Closed _ -> EntryOutcome.SALE_CLOSED;
             case AdmissionResult.Admitted _,
                     AdmissionResult.Waiting _,
                     AdmissionResult.InWaitingRoom _,

@@ -45,7 +45,7 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
                             id, sale_id, customer_id, outcome, order_id, number, decided_at)
                         select id, sale_id, customer_id, outcome, order_id, number, decided_at
                         from unnest(
-                                 :ids::uuid[], :events::uuid[], :customers::uuid[],
+                                 :ids::uuid[], :sales::uuid[], :customers::uuid[],
                                  :outcomes::text[], :orders::uuid[], :numbers::bigint[],
                                  :times::timestamptz[])
                              as result (id, sale_id, customer_id, outcome, order_id, number,
@@ -55,7 +55,7 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
                         on conflict on constraint sale_entry_once do nothing
                         """)
                 .param("ids", texts(results, _ -> ids.next()))
-                .param("events", texts(results, EntryResult::saleId))
+                .param("sales", texts(results, EntryResult::saleId))
                 .param("customers", texts(results, EntryResult::customerId))
                 .param("outcomes", texts(results, EntryResult::outcome))
                 .param("orders", texts(results, EntryResult::orderId))
@@ -68,19 +68,19 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
     /// Lists the results of a release's entries, the newest first.
     ///
     /// @param outcome the outcome filter, or null for all outcomes
-    public List<PastEntry> page(SaleId event, @Nullable EntryOutcome outcome, Paging paging) {
+    public List<PastEntry> page(SaleId sale, @Nullable EntryOutcome outcome, Paging paging) {
         return jdbc.sql(
                         """
                         select id, customer_id, outcome, order_id, number, decided_at as at
                         from sale_entry
-                        where sale_id = :event
+                        where sale_id = :sale
                           and (:outcome::text is null or outcome = :outcome)
                           and (:after::uuid is null or id < :after::uuid)
                         order by id desc
                         offset :offset
                         limit :size
                         """)
-                .param("event", event.value())
+                .param("sale", sale.value())
                 .param("outcome", outcome == null ? null : outcome.name())
                 .param("after", paging.after())
                 .param("offset", paging.offset())
@@ -89,15 +89,15 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
                 .list();
     }
 
-    public long count(SaleId event, @Nullable EntryOutcome outcome) {
+    public long count(SaleId sale, @Nullable EntryOutcome outcome) {
         return jdbc.sql(
                         """
                         select count(*)
                         from sale_entry
-                        where sale_id = :event
+                        where sale_id = :sale
                           and (:outcome::text is null or outcome = :outcome)
                         """)
-                .param("event", event.value())
+                .param("sale", sale.value())
                 .param("outcome", outcome == null ? null : outcome.name())
                 .query(Long.class)
                 .single();
@@ -107,7 +107,7 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
     /// numbers.
     ///
     /// @param paging the page request, whose cursor is a holder's order ID
-    public List<Holder> holders(SaleId event, Paging paging) {
+    public List<Holder> holders(SaleId sale, Paging paging) {
         return jdbc.sql(
                         """
                         select place.number, place.person as customer_id,
@@ -116,8 +116,8 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
                                place.admitted_at as since, sale_order.payment_due_at
                         from place
                         join pool_item using (pool_id, item)
-                        join sale_order on sale_order.id = place.reference and sale_id = :event
-                        where item_id = :event
+                        join sale_order on sale_order.id = place.reference and sale_id = :sale
+                        where item_id = :sale
                           and place.state = 'ADMITTED'
                           and (:after::uuid is null
                                or place.number > (select min(number)
@@ -127,7 +127,7 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
                         offset :offset
                         limit :size
                         """)
-                .param("event", event.value())
+                .param("sale", sale.value())
                 .param("after", paging.after())
                 .param("offset", paging.offset())
                 .param("size", paging.size())
@@ -135,13 +135,13 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
                 .list();
     }
 
-    public long countHolders(SaleId event) {
+    public long countHolders(SaleId sale) {
         return jdbc.sql(
                         """
                         select count(*) from place join pool_item using (pool_id, item)
-                        where item_id = :event and place.state = 'ADMITTED'
+                        where item_id = :sale and place.state = 'ADMITTED'
                         """)
-                .param("event", event.value())
+                .param("sale", sale.value())
                 .query(Long.class)
                 .single();
     }

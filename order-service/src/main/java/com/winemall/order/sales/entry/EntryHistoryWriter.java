@@ -43,10 +43,10 @@ class EntryHistoryWriter extends Worker {
         super("entry-results");
         this.history = history;
         this.dropped =
-                Counter.builder("winemall.event.results.dropped")
+                Counter.builder("winemall.entry.history.dropped")
                         .description("entry results that were not stored")
                         .register(meters);
-        meters.gaugeCollectionSize("winemall.event.results.waiting", List.of(), queue);
+        meters.gaugeCollectionSize("winemall.entry.history.waiting", List.of(), queue);
     }
 
     /// Queues a result without blocking. If the queue is full, the result is dropped.

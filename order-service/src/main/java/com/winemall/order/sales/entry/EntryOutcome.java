@@ -7,6 +7,6 @@ public enum EntryOutcome {
     SOLD_OUT,
     ALREADY_ENTERED,
     INELIGIBLE,
-    EVENT_NOT_OPEN,
-    EVENT_CLOSED
+    SALE_NOT_OPEN,
+    SALE_CLOSED
 }

@@ -27,7 +27,7 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
 
     private static final String OF_RELEASE =
             """
-            select id, (select offer_id from sale where sale.id = allocation_request.sale_id) as event_id,
+            select id, (select offer_id from sale where sale.id = allocation_request.sale_id) as sale_id,
                    customer_id, quantity, requested_at, granted, order_id
             from allocation_request
             where sale_id = :release
@@ -78,7 +78,7 @@ class JdbcAllocationRequestRepository implements AllocationRequestRepository {
                                 do update set quantity = excluded.quantity where allocation_request.order_id is null
                                 """)
                         .param("id", request.id())
-                        .param("release", request.eventId().value())
+                        .param("release", request.saleId().value())
                         .param("customer", request.customerId().value())
                         .param("quantity", request.quantity())
                         .param("at", utc(request.requestedAt()))

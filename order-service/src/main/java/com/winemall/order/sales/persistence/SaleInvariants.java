@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 class SaleInvariants {
 
     @Bean
-    Invariant eventsAdmitNoMoreThanTheyHave() {
+    Invariant salesAdmitNoMoreThanTheyHave() {
         return new Invariant(
                 AuditRule.ADMISSIONS_ARE_COUNTED,
                 """
@@ -30,7 +30,7 @@ class SaleInvariants {
     }
 
     @Bean
-    Invariant poolsHaveTheUnitsOfTheirEvents() {
+    Invariant poolsHaveTheUnitsOfTheirSales() {
         return new Invariant(
                 AuditRule.RELEASE_MATCHES_POOL,
                 """
@@ -75,7 +75,7 @@ class SaleInvariants {
     }
 
     @Bean
-    Invariant noCustomerHasMoreOfAnEventThanAllowed() {
+    Invariant noCustomerHasMoreOfASaleThanAllowed() {
         return new Invariant(
                 AuditRule.ENTRIES_WITHIN_LIMIT,
                 """

@@ -20,19 +20,19 @@ enum MatchAttribute {
     private static final int PHONE_DIGITS = 9;
 
     /// Returns a hash of the last digits of the phone number, or null if the order has no address.
-    static @Nullable String phoneOf(SaleId event, Fulfilment.@Nullable Address address) {
+    static @Nullable String phoneOf(SaleId sale, Fulfilment.@Nullable Address address) {
         if (address == null) {
             return null;
         }
         var digits = address.phone().replaceAll("\\D", "");
-        return hash(event, digits.substring(Math.max(0, digits.length() - PHONE_DIGITS)));
+        return hash(sale, digits.substring(Math.max(0, digits.length() - PHONE_DIGITS)));
     }
 
     /// Returns a hash of the letters and digits of the address without its recipient, or null if
     /// the order has no address. The second line is included, because it tells the flats of one
     /// building apart. The town counts only where there is no postal code, because it can be
     /// spelled in many ways.
-    static @Nullable String addressOf(SaleId event, Fulfilment.@Nullable Address address) {
+    static @Nullable String addressOf(SaleId sale, Fulfilment.@Nullable Address address) {
         if (address == null) {
             return null;
         }
@@ -42,7 +42,7 @@ enum MatchAttribute {
                         + (address.postalCode().isEmpty() ? address.lines() : address.street());
         // Unlike `Alphanumerics`, NFKD also drops accents, which two accounts may type differently.
         return hash(
-                event,
+                sale,
                 Normalizer.normalize(text, Normalizer.Form.NFKD)
                         .replaceAll("[^\\p{L}\\p{N}]", "")
                         .toLowerCase(Locale.ROOT));
@@ -54,7 +54,7 @@ enum MatchAttribute {
         return HexFormat.of().formatHex(Sha256.of(fingerprint));
     }
 
-    static String hash(SaleId event, String value) {
-        return HexFormat.of().formatHex(Sha256.of(event + ":" + value));
+    static String hash(SaleId sale, String value) {
+        return HexFormat.of().formatHex(Sha256.of(sale + ":" + value));
     }
 }

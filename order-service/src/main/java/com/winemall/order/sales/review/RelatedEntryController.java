@@ -48,8 +48,8 @@ class RelatedEntryController {
                     user-service is unavailable.
                     """)
     @RolesAllowed("SUPPORT")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
-    @GetMapping("/api/events/{id}/related-entries")
+    @ProblemCodes("404 SALE_NOT_FOUND")
+    @GetMapping("/api/sales/{id}/related-entries")
     PageOf<RelatedEntry> list(
             @PathVariable UUID id, @Valid Paging paging, HttpServletRequest request) {
         paging.refuseAfter();

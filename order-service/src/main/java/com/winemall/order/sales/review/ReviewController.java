@@ -69,8 +69,8 @@ class ReviewController {
                     503 if user-service is unavailable.
                     """)
     @RolesAllowed("SUPPORT")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
-    @GetMapping("/api/events/{id}/reviews")
+    @ProblemCodes("404 SALE_NOT_FOUND")
+    @GetMapping("/api/sales/{id}/reviews")
     List<ReviewGroup> groups(@PathVariable UUID id, HttpServletRequest request) {
         var rows = reviews.of(known.release(id).id());
         var found =

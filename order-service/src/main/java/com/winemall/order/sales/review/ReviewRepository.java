@@ -52,19 +52,19 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
             """;
 
     private final JdbcClient jdbc;
-    private final SaleCache events;
+    private final SaleCache sales;
     private final Clock clock;
 
-    ReviewRepository(JdbcClient jdbc, SaleCache events, Clock clock) {
+    ReviewRepository(JdbcClient jdbc, SaleCache sales, Clock clock) {
         this.jdbc = jdbc;
-        this.events = events;
+        this.sales = sales;
         this.clock = clock;
     }
 
     private boolean isReviewed(Order order) {
-        var event = order.saleId();
-        return event != null
-                && events.find(event)
+        var sale = order.saleId();
+        return sale != null
+                && sales.find(sale)
                         .filter(it -> it.plan().safeguards().reviewed() != null)
                         .isPresent();
     }
@@ -78,16 +78,16 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
         jdbc.sql(
                         """
                         insert into order_review (order_id, sale_id, customer_id, mailbox, created_at)
-                        values (:order, :event, :customer, :mailbox, :now)
+                        values (:order, :sale, :customer, :mailbox, :now)
                         on conflict (order_id) do update
                         set mailbox = excluded.mailbox, revision = order_review.revision + 1,
                             due_at = case when order_review.paid then excluded.created_at end
                         where order_review.mailbox is null
                         """)
                 .param("order", order.id().value())
-                .param("event", eventOf(order).value())
+                .param("sale", saleOf(order).value())
                 .param("customer", order.customerId().value())
-                .param("mailbox", MatchAttribute.hash(eventOf(order), mailbox))
+                .param("mailbox", MatchAttribute.hash(saleOf(order), mailbox))
                 .param("now", utc(clock.instant()))
                 .update();
     }
@@ -112,7 +112,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
                         insert into order_review as review
                             (order_id, sale_id, customer_id, phone, address, paid, due_at, created_at)
                         select *, :now::timestamptz, :now::timestamptz
-                        from unnest(:orders::uuid[], :events::uuid[], :customers::uuid[],
+                        from unnest(:orders::uuid[], :sales::uuid[], :customers::uuid[],
                                     :phones::text[], :addresses::text[], :paid)
                         on conflict (order_id) do update
                         set phone = excluded.phone, address = excluded.address, paid = excluded.paid,
@@ -122,14 +122,14 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
                                               then review.cleared_by end
                         """)
                 .param("orders", texts(orders, Order::id))
-                .param("events", texts(orders, Order::saleId))
+                .param("sales", texts(orders, Order::saleId))
                 .param("customers", texts(orders, Order::customerId))
                 .param(
                         "phones",
-                        texts(orders, it -> MatchAttribute.phoneOf(eventOf(it), addressOf(it))))
+                        texts(orders, it -> MatchAttribute.phoneOf(saleOf(it), addressOf(it))))
                 .param(
                         "addresses",
-                        texts(orders, it -> MatchAttribute.addressOf(eventOf(it), addressOf(it))))
+                        texts(orders, it -> MatchAttribute.addressOf(saleOf(it), addressOf(it))))
                 .param(
                         "paid",
                         booleans(orders, it -> isPaid(it.status()) || it.offline().isAwaited()))
@@ -141,7 +141,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
         return status.isInShop() || status.hasLeft();
     }
 
-    private static SaleId eventOf(Order order) {
+    private static SaleId saleOf(Order order) {
         return Objects.requireNonNull(order.saleId());
     }
 
@@ -215,15 +215,15 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
 
     /// Returns all orders of the release that were ever paid, including those that were cancelled
     /// since.
-    List<Row> of(SaleId event) {
+    List<Row> of(SaleId sale) {
         return jdbc.sql(
                         """
                         select order_id, mailbox, phone, address, card, cleared_by
                         from order_review
-                        where sale_id = :event and (paid or card_is_known)
+                        where sale_id = :sale and (paid or card_is_known)
                         order by order_id
                         """)
-                .param("event", event.value())
+                .param("sale", sale.value())
                 .query((row, _) -> {
                     Map<MatchAttribute, String> traits = new EnumMap<>(MatchAttribute.class);
                     for (var trait : MatchAttribute.values()) {

@@ -47,7 +47,7 @@ import org.springframework.web.bind.annotation.RestController;
 /// Lets customers request more units of a sale. Staff can list the requests of a release, and grant
 /// those that the release did not grant automatically.
 @RestController
-@RequestMapping("/api/events/{id}/allocation-requests")
+@RequestMapping("/api/sales/{id}/allocation-requests")
 class AllocationRequestController {
 
     private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(5);
@@ -93,7 +93,7 @@ class AllocationRequestController {
                     share.
                     """)
     @RolesAllowed("CUSTOMER")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/me")
     OwnAllocationRequest mine(
             Caller caller,
@@ -124,9 +124,9 @@ class AllocationRequestController {
         "403 EMAIL_NOT_CONFIRMED",
         "403 INELIGIBLE",
         "404 ENTRY_NOT_FOUND",
-        "404 EVENT_NOT_FOUND",
-        "409 EVENT_CLOSED",
-        "409 EVENT_NOT_OPEN",
+        "404 SALE_NOT_FOUND",
+        "409 SALE_CLOSED",
+        "409 SALE_NOT_OPEN",
         "409 SHOP_CLOSED",
         "409 SHOP_NOT_OPEN",
         "409 ALLOCATION_REQUEST_GRANTED",
@@ -154,9 +154,9 @@ class AllocationRequestController {
     @NoStaffDecision
     @ProblemCodes({
         "403 INELIGIBLE",
-        "404 EVENT_NOT_FOUND",
-        "409 EVENT_CLOSED",
-        "409 EVENT_NOT_OPEN",
+        "404 SALE_NOT_FOUND",
+        "409 SALE_CLOSED",
+        "409 SALE_NOT_OPEN",
         "409 ALLOCATION_REQUEST_GRANTED",
         "409 WRONG_STATUS"
     })
@@ -180,15 +180,15 @@ class AllocationRequestController {
                     request.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping
     PageOf<AllocationRequestView> all(
             @PathVariable UUID id,
             @RequestParam(required = false) @Nullable UUID productId,
             @Valid Paging paging) {
-        var event = itemOfRelease(id, productId);
-        var page = requests.page(event, paging.after(), paging.offset(), paging.size());
-        return PageOf.of(page, paging, () -> requests.count(event)).map(AllocationRequestView::of);
+        var sale = itemOfRelease(id, productId);
+        var page = requests.page(sale, paging.after(), paging.offset(), paging.size());
+        return PageOf.of(page, paging, () -> requests.count(sale)).map(AllocationRequestView::of);
     }
 
     /// Waits a few seconds for the saga, so that the response shows whether stock was still
@@ -202,16 +202,16 @@ class AllocationRequestController {
             description =
                     """
                     Places an order at the sale price, payable within `paymentWindow`.
-                    `ALLOCATION_REQUEST_GRANTED` includes the existing `orderId`. Fails with `EVENT_NOT_CLOSED`
+                    `ALLOCATION_REQUEST_GRANTED` includes the existing `orderId`. Fails with `SALE_NOT_CLOSED`
                     until the sale has returned its units to stock.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "404 ALLOCATION_REQUEST_NOT_FOUND",
         "409 CUSTOMER_OWES_PAYMENTS",
-        "409 EVENT_NOT_CLOSED",
+        "409 SALE_NOT_CLOSED",
         "409 NOT_ENOUGH_STOCK",
         "409 SHOP_CLOSED",
         "409 ALLOCATION_REQUEST_GRANTED",
@@ -251,11 +251,11 @@ class AllocationRequestController {
                         throw ProblemException.invalid("quantity", "must be at most " + requested);
                 case Outcome.NotClosed _ ->
                         throw new ProblemException(
-                                SaleProblem.EVENT_NOT_CLOSED,
-                                "Requests are granted from what the event has left");
+                                SaleProblem.SALE_NOT_CLOSED,
+                                "Requests are granted from what the sale has left");
                 case Outcome.SaleCancelled _ ->
                         throw new ProblemException(
-                                SaleProblem.WRONG_STATUS, "The event was cancelled");
+                                SaleProblem.WRONG_STATUS, "The sale was cancelled");
                 case Outcome.Paused _ ->
                         throw new ProblemException(
                                 SaleProblem.CUSTOMER_OWES_PAYMENTS,
@@ -277,7 +277,7 @@ class AllocationRequestController {
     /// An allocation request: a customer's request for additional units.
     ///
     /// @param id the allocation request ID
-    /// @param eventId the sale ID
+    /// @param saleId the sale ID
     /// @param customerId the customer ID
     /// @param quantity the number of units requested
     /// @param requestedAt when the request was made
@@ -285,7 +285,7 @@ class AllocationRequestController {
     /// @param orderId the ID of the order placed for the request, if any
     record AllocationRequestView(
             UUID id,
-            SaleId eventId,
+            SaleId saleId,
             CustomerId customerId,
             int quantity,
             Instant requestedAt,
@@ -295,7 +295,7 @@ class AllocationRequestController {
         static AllocationRequestView of(AllocationRequest it) {
             return new AllocationRequestView(
                     it.id(),
-                    it.eventId(),
+                    it.saleId(),
                     it.customerId(),
                     it.quantity(),
                     it.requestedAt(),

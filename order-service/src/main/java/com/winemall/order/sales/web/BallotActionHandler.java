@@ -152,12 +152,12 @@ class BallotActionHandler implements CustomerActionHandler {
         throw switch (why) {
             case SaleRefusal.NotOpen(var startsAt) ->
                     new ProblemException(
-                            SaleProblem.EVENT_NOT_OPEN,
+                            SaleProblem.SALE_NOT_OPEN,
                             "The ballot takes no entries for one of these wines yet",
                             Map.of("startsAt", startsAt));
             case SaleRefusal.Ended _ ->
                     new ProblemException(
-                            SaleProblem.EVENT_CLOSED,
+                            SaleProblem.SALE_CLOSED,
                             "The time for entries has ended, or one of these wines was cancelled");
             case SaleRefusal.NoShare _ -> SaleEntryHandler.ineligible();
             default -> views.problem(ballot, why);

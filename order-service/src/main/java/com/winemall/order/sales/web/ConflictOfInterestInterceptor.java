@@ -31,7 +31,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Component
 class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
-    private static final String EVENT = "/api/events/{id}";
+    private static final String SALE = "/api/sales/{id}";
     private static final String ORDER = "/api/orders/{id}";
     private static final String CLEARANCE = ORDER + "/clearance";
 
@@ -49,7 +49,7 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(this)
-                .addPathPatterns(EVENT + "/**", ORDER + "/**", "/repairs/orders/{id}/**");
+                .addPathPatterns(SALE + "/**", ORDER + "/**", "/repairs/orders/{id}/**");
     }
 
     @Override
@@ -69,7 +69,7 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
         var call =
                 String.valueOf(
                         request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
-        if (call.startsWith(EVENT)) {
+        if (call.startsWith(SALE)) {
             decide(request, staff, new SaleId(id));
             return;
         }
@@ -124,6 +124,6 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
     private static ProblemException conflict() {
         return new ProblemException(
                 OrderProblem.CONFLICT_OF_INTEREST,
-                "You have entered this event; ask another member of staff to decide");
+                "You have entered this sale; ask another member of staff to decide");
     }
 }

@@ -17,7 +17,7 @@ interface CustomerActionHandler {
 
     /// Gives up one wine of an offer, and keeps the others.
     default void leaveItem(Sale item, Caller caller) {
-        throw ProblemException.invalid("productId", "must be absent for this kind of event");
+        throw ProblemException.invalid("productId", "must be absent for this kind of sale");
     }
 
     OwnAllocationRequest requestOf(Sale sale, Caller caller);

@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.RestController;
 /// A customer's entry to a sale. The gateway sends all new entries in batches to
 /// [EntryBatchController], which gives the answers that are described here.
 @RestController
-@RequestMapping("/api/events/{id}/entries")
+@RequestMapping("/api/sales/{id}/entries")
 class EntryController {
 
     private final SaleEntryHandler entries;
@@ -86,7 +86,7 @@ class EntryController {
                     - `INELIGIBLE`: the customer can never enter this sale.
                     - `CONFLICT_OF_INTEREST`: the caller is a staff member, and the sale is a ballot
                       or a release that they made decisions about.
-                    - `EVENT_NOT_OPEN`: the sale is paused, or has not reached this customer's
+                    - `SALE_NOT_OPEN`: the sale is paused, or has not reached this customer's
                       `startsAt`, which the error includes.
                     - `ALREADY_ENTERED`: includes the `orderId` of the customer's unpaid order, or
                       of the last paid order if another entry would exceed `perCustomer`.
@@ -113,8 +113,8 @@ class EntryController {
                     waitlist places have no minimum.
 
                     **Ballots** return 202 `IN_LOTTERY`. The entry replaces the customer's previous
-                    one, and a receipt is emailed unless nothing changed. `EVENT_NOT_OPEN` also
-                    applies to a wine awaiting stock. `EVENT_CLOSED` applies after `entriesUntil`
+                    one, and a receipt is emailed unless nothing changed. `SALE_NOT_OPEN` also
+                    applies to a wine awaiting stock. `SALE_CLOSED` applies after `entriesUntil`
                     and to a cancelled wine.
 
                     **Allocations** return 201 `ADMITTED` with one order for all requested units, or
@@ -132,11 +132,11 @@ class EntryController {
         "403 CONFLICT_OF_INTEREST",
         "403 EMAIL_NOT_CONFIRMED",
         "403 INELIGIBLE",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 ALREADY_ENTERED",
         "409 BELOW_MINIMUM",
-        "409 EVENT_CLOSED",
-        "409 EVENT_NOT_OPEN",
+        "409 SALE_CLOSED",
+        "409 SALE_NOT_OPEN",
         "409 SHOP_CLOSED",
         "409 SHOP_NOT_OPEN",
         "409 SOLD_OUT",
@@ -179,10 +179,10 @@ class EntryController {
     @NoStaffDecision
     @ProblemCodes({
         "403 INELIGIBLE",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "404 NOT_IN_QUEUE",
-        "409 EVENT_CLOSED",
-        "409 EVENT_NOT_OPEN"
+        "409 SALE_CLOSED",
+        "409 SALE_NOT_OPEN"
     })
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -216,7 +216,7 @@ class EntryController {
                     `exclusionReason` until the ballot ends.
                     """)
     @RolesAllowed("CUSTOMER")
-    @ProblemCodes({"404 ENTRY_NOT_FOUND", "404 EVENT_NOT_FOUND"})
+    @ProblemCodes({"404 ENTRY_NOT_FOUND", "404 SALE_NOT_FOUND"})
     @GetMapping("/me")
     @ApiResponse(responseCode = "200", description = "OK", useReturnTypeSchema = true)
     @ApiResponse(

@@ -60,17 +60,17 @@ class EntryResponseMapper {
             case AdmissionResult.NotOpen _ -> {
                 var opensAt = release.waves().opensTo(eligibility);
                 throw new ProblemException(
-                        SaleProblem.EVENT_NOT_OPEN,
-                        "The event opens to you at " + opensAt,
+                        SaleProblem.SALE_NOT_OPEN,
+                        "The sale opens to you at " + opensAt,
                         Map.of("startsAt", opensAt));
             }
             case AdmissionResult.Paused _ ->
                     throw new ProblemException(
-                            SaleProblem.EVENT_NOT_OPEN, "The event is paused; try again later");
+                            SaleProblem.SALE_NOT_OPEN, "The sale is paused; try again later");
             case AdmissionResult.Closed _ ->
                     throw new ProblemException(
-                            SaleProblem.EVENT_CLOSED,
-                            "The event ended at " + release.plan().endsAt());
+                            SaleProblem.SALE_CLOSED,
+                            "The sale ended at " + release.plan().endsAt());
             case AdmissionResult.TooMany(var perPerson) ->
                     throw ProblemException.invalid("quantity", "must be at most " + perPerson);
             case AdmissionResult.BelowMinimum(var bottles) ->

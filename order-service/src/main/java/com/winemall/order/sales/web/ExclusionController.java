@@ -23,9 +23,9 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Lets staff exclude entries of a ballot, and take that back until its list closes.
-@Tag(name = "Event")
+@Tag(name = "Sale")
 @RestController
-@RequestMapping("/api/events/{id}/exclusions/{customerId}")
+@RequestMapping("/api/sales/{id}/exclusions/{customerId}")
 class ExclusionController {
 
     private final SaleFinder known;
@@ -53,7 +53,7 @@ class ExclusionController {
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
         "404 ENTRY_NOT_FOUND",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 WRONG_STATUS"
     })
     @PutMapping
@@ -82,7 +82,7 @@ class ExclusionController {
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
         "404 ENTRY_NOT_FOUND",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 WRONG_STATUS"
     })
     @DeleteMapping

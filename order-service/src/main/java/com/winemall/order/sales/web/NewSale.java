@@ -11,7 +11,6 @@ import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.sale.Tier;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -53,7 +52,6 @@ import org.jspecify.annotations.Nullable;
 /// @param message the message included in offers; allocations only
 /// @param waysToPay the accepted payment methods; defaults to the shop's methods
 /// @param story the sale's promotional text and image
-@Schema(name = "NewEvent")
 @WineOrItems
 record NewSale(
         @NotBlank
@@ -63,7 +61,7 @@ record NewSale(
         @Nullable UUID productId,
         @Nullable @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
         @Nullable @Min(1) @Max(NewSale.PRICE_MAX) Long price,
-        @Nullable @Size(min = 1, max = Offer.ITEMS_MAX) List<@Valid @NotNull ItemForm> items,
+        @Nullable @Size(min = 1, max = Offer.ITEMS_MAX) List<@Valid @NotNull NewSaleItem> items,
         @Nullable @Min(0) @Max(NewSale.MINIMUM_MAX) Integer minimumBottles,
         @NotNull Instant startsAt,
         @NotNull Instant endsAt,

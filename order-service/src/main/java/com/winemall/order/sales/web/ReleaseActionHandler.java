@@ -93,13 +93,13 @@ class ReleaseActionHandler implements CustomerActionHandler {
         if (!requests.canRequest(release.id(), caller.id())) {
             throw new ProblemException(
                     SaleProblem.ENTRY_NOT_FOUND,
-                    "Only customers who have an order of the event can request more");
+                    "Only customers who have an order of the sale can request more");
         }
         if (!requests.put(
                 AllocationRequest.pending(
                         ids.next(), release.id(), caller.id(), quantity, clock.instant()))) {
             throw new ProblemException(
-                    SaleProblem.ALLOCATION_REQUEST_GRANTED, "An event has one request per customer");
+                    SaleProblem.ALLOCATION_REQUEST_GRANTED, "A sale has one request per customer");
         }
     }
 

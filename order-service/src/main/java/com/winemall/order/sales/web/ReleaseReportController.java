@@ -20,7 +20,6 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -40,9 +39,8 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 /// Serves the statistics, the audit and the admission log of releases, and the published files of
 /// ballots. Operators can also see which customers hold unpaid units, and how each entry was
 /// answered.
-@Tag(name = "EventReport")
 @RestController
-@RequestMapping("/api/events")
+@RequestMapping("/api/sales")
 class ReleaseReportController {
 
     private final BallotActionHandler entrants;
@@ -87,7 +85,7 @@ class ReleaseReportController {
                     `series` retains only the last 90 days.
                     """)
     @PermitAll
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}/statistics")
     StatisticsView statistics(@PathVariable UUID id) {
         known.release(id);
@@ -104,7 +102,7 @@ class ReleaseReportController {
                     between them.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
+    @ProblemCodes({"404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping("/{id}/audit")
     AuditView audit(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
@@ -113,7 +111,7 @@ class ReleaseReportController {
                 .map(AuditView::of)
                 .orElseThrow(() ->
                         new ProblemException(
-                                SaleProblem.WRONG_STATUS, "The event has no units yet"));
+                                SaleProblem.WRONG_STATUS, "The sale has no units yet"));
     }
 
     /// @param id the sale ID
@@ -126,7 +124,7 @@ class ReleaseReportController {
                     Ballot responses include an `ETag`. See `docs/admission-log.md` for the format.
                     """)
     @PermitAll
-    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
+    @ProblemCodes({"404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping(path = "/{id}/admissions", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id, WebRequest request) {
         if (known.get(id).isBallot()) {
@@ -150,7 +148,7 @@ class ReleaseReportController {
                     the format.
                     """)
     @PermitAll
-    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
+    @ProblemCodes({"404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping(path = "/{id}/lots", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> lots(@PathVariable UUID id, WebRequest request) {
         if (known.get(id).isBallot()) {
@@ -174,11 +172,11 @@ class ReleaseReportController {
                     format.
                     """)
     @PermitAll
-    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
+    @ProblemCodes({"404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping(path = "/{id}/outcomes", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> outcomes(@PathVariable UUID id, WebRequest request) {
         if (!known.get(id).isBallot()) {
-            throw new ProblemException(SaleProblem.EVENT_NOT_FOUND, "Only a ballot has outcomes");
+            throw new ProblemException(SaleProblem.SALE_NOT_FOUND, "Only a ballot has outcomes");
         }
         return ballots.download(new SaleId(id), BallotFileKind.OUTCOMES, request);
     }
@@ -189,7 +187,7 @@ class ReleaseReportController {
         if (known.offer(id).items().stream()
                 .anyMatch(it -> !it.status().isOver() || it.status() == SaleStatus.CLOSING)) {
             throw new ProblemException(
-                    SaleProblem.WRONG_STATUS, "The log is available after the event has closed");
+                    SaleProblem.WRONG_STATUS, "The log is available after the sale has closed");
         }
     }
 
@@ -202,7 +200,7 @@ class ReleaseReportController {
                     draw. See `docs/admission-log.md` for the format.
                     """)
     @RolesAllowed("CUSTOMER")
-    @ProblemCodes({"404 ENTRY_NOT_FOUND", "404 EVENT_NOT_FOUND"})
+    @ProblemCodes({"404 ENTRY_NOT_FOUND", "404 SALE_NOT_FOUND"})
     @GetMapping("/{id}/lots/me")
     LotReceipt lotReceipt(Caller caller, @PathVariable UUID id) {
         if (known.get(id).isBallot()) {
@@ -212,7 +210,7 @@ class ReleaseReportController {
                 .map(lot -> new LotReceipt(receipts.receipt(lot)))
                 .orElseThrow(() ->
                         new ProblemException(
-                                SaleProblem.ENTRY_NOT_FOUND, "You had no lot in this event"));
+                                SaleProblem.ENTRY_NOT_FOUND, "You had no lot in this sale"));
     }
 
     /// A signed proof of entry in a draw.
@@ -239,7 +237,7 @@ class ReleaseReportController {
                     Entries are retained for 30 days after the sale.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}/entries")
     PageOf<PastEntry> entries(
             @PathVariable UUID id,
@@ -262,7 +260,7 @@ class ReleaseReportController {
                     admission `number`.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}/holders")
     PageOf<Holder> holders(
             @PathVariable UUID id,

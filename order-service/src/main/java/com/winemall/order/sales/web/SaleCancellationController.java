@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-@RequestMapping("/api/events/{id}/cancellation")
+@RequestMapping("/api/sales/{id}/cancellation")
 class SaleCancellationController {
 
     private final RunSaleHandler running;
@@ -65,7 +65,7 @@ class SaleCancellationController {
                     that lost the wine. A release ends when its last open wine is cancelled.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping
     SaleCancellationView create(
             @PathVariable UUID id,
@@ -89,11 +89,11 @@ class SaleCancellationController {
             summary = "Retrieve a sale cancellation",
             description =
                     """
-                    Returns the cancellation's progress, or `EVENT_NOT_FOUND` if the sale was not
+                    Returns the cancellation's progress, or `SALE_NOT_FOUND` if the sale was not
                     cancelled.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping
     SaleCancellationView progress(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
@@ -104,8 +104,8 @@ class SaleCancellationController {
         var cancellation = last.isEmpty() ? null : last.getFirst().cancellation();
         if (cancellation == null) {
             throw new ProblemException(
-                    SaleProblem.EVENT_NOT_FOUND,
-                    "No event with the id %s was cancelled".formatted(id));
+                    SaleProblem.SALE_NOT_FOUND,
+                    "No sale with the id %s was cancelled".formatted(id));
         }
         var orders = sales.orderCounts(items.stream().map(Sale::id).toList());
         return new SaleCancellationView(

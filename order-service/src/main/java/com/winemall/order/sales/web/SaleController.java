@@ -25,7 +25,6 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -56,12 +55,11 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "Event")
 @RestController
-@RequestMapping("/api/events")
+@RequestMapping("/api/sales")
 class SaleController {
 
-    private static final String LOCATION = "/api/events/";
+    private static final String LOCATION = "/api/sales/";
 
     private final SaleRepository sales;
     private final SaleFinder known;
@@ -112,7 +110,7 @@ class SaleController {
                     - `paymentWindow` applies to waitlist and allocation request orders. It is an
                       ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an
                       hour or more that would end between 22:00 and 9:00 ends at 9:00.
-                    - `story` has the same format as in `PUT /api/events/{id}/story`.
+                    - `story` has the same format as in `PUT /api/sales/{id}/story`.
                     - `waysToPay` restricts the shop's payment methods, unless that would leave a
                       customer with none.
                     - `safeguards` protect against bots. `lotteryWindow` ranges from `PT1S` (the
@@ -196,7 +194,7 @@ class SaleController {
             description =
                     """
                     Returns releases and ballots, most recently created first. Allocations are not
-                    included. See `GET /api/events/{id}` for details of the fields.
+                    included. See `GET /api/sales/{id}` for details of the fields.
                     """)
     @PermitAll
     @GetMapping
@@ -234,7 +232,7 @@ class SaleController {
                     then, and by any shop closure after the draw.
                     """)
     @PermitAll
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/{id}")
     SaleView one(@PathVariable UUID id) {
         return views.of(known.offer(id));
@@ -253,7 +251,7 @@ class SaleController {
                     `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `waysToPay`.
                     `ballot` is replaced as a whole.
 
-                    - `WRONG_STATUS`: includes `eventStatus`.
+                    - `WRONG_STATUS`: includes `saleStatus`.
                     - `NOT_ENOUGH_STOCK`: `available` is the maximum quantity. Increasing `quantity`
                       can also time out with 503 after 2 s; retry the request.
                     - `UNITS_PROMISED`: `promised` is the minimum quantity.
@@ -279,7 +277,7 @@ class SaleController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 SALE_IS_TARGET_RELEASE",
         "409 NOT_ENOUGH_STOCK",
         "409 OVER_ALLOCATED",
@@ -323,7 +321,7 @@ class SaleController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 UNITS_PROMISED",
         "409 WRONG_STATUS"
     })
@@ -360,19 +358,19 @@ class SaleController {
                     Closes and hides a sale that has had no participants, and returns its units to
                     stock. An allocation's open offers are withdrawn by email.
 
-                    - `EVENT_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an
+                    - `SALE_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an
                       allocation order.
                     - `SALE_IS_TARGET_RELEASE`: the sale is the target of an allocation's `leftover`.
-                    - `EVENT_STILL_OPEN`: applies from when the sale's units are allotted (at the
+                    - `SALE_STILL_OPEN`: applies from when the sale's units are allotted (at the
                       earliest 5 s before its start) until shortly after it closes.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
-        "404 EVENT_NOT_FOUND",
-        "409 EVENT_HAS_CUSTOMERS",
+        "404 SALE_NOT_FOUND",
+        "409 SALE_HAS_CUSTOMERS",
         "409 SALE_IS_TARGET_RELEASE",
-        "409 EVENT_STILL_OPEN"
+        "409 SALE_STILL_OPEN"
     })
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -390,13 +388,13 @@ class SaleController {
                     then opens when it does.
 
                     - `NOT_ENOUGH_STOCK` (with `available`): none of the wines could open.
-                    - `WRONG_STATUS` (with `eventStatus`): also returned while a lottery with an
+                    - `WRONG_STATUS` (with `saleStatus`): also returned while a lottery with an
                       extended window is open.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 NOT_ENOUGH_STOCK",
         "409 WRONG_STATUS"
     })
@@ -421,7 +419,7 @@ class SaleController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
-        "404 EVENT_NOT_FOUND",
+        "404 SALE_NOT_FOUND",
         "409 TERMS_PROMISED",
         "409 WRONG_STATUS"
     })
@@ -435,7 +433,7 @@ class SaleController {
             summary = "Pause a release",
             description = "Suspends admissions to an open release. The request is idempotent.")
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{id}/pause")
     SaleView pause(@PathVariable UUID id) {
         return view(id, running.pause(new SaleId(id)));
@@ -450,7 +448,7 @@ class SaleController {
                     idempotent.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{id}/resume")
     SaleView resume(@PathVariable UUID id) {
         return view(id, running.resume(new SaleId(id)));

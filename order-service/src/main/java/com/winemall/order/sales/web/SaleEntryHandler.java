@@ -81,7 +81,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
 
     @Override
     public String path(String poolId) {
-        return "/api/events/" + poolId + "/entries";
+        return "/api/sales/" + poolId + "/entries";
     }
 
     @Override
@@ -133,7 +133,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
                 && decisions.hasDecided(offer.id(), caller.id())) {
             throw new ProblemException(
                     OrderProblem.CONFLICT_OF_INTEREST,
-                    "You have decided about this event as a member of staff, so you cannot enter it");
+                    "You have decided about this sale as a member of staff, so you cannot enter it");
         }
         return new EnterSale(
                 offer,
@@ -155,7 +155,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
             var wanted = items.get(i);
             var item = wanted == null ? null : offer.item(wanted.productId()).orElse(null);
             if (wanted == null || item == null) {
-                throw invalidItem(i, "productId", "must be a wine of the event");
+                throw invalidItem(i, "productId", "must be a wine of the sale");
             }
             var units = wanted.quantity();
             if (units == null || units < 0 || units > SalePlan.PER_CUSTOMER_MAX) {
@@ -234,6 +234,6 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
     static ProblemException ineligible() {
         return new ProblemException(
                 SaleProblem.INELIGIBLE,
-                "You are not eligible for this event, or another account of yours is");
+                "You are not eligible for this sale, or another account of yours is");
     }
 }

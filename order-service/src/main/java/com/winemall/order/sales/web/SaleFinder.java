@@ -64,8 +64,8 @@ public class SaleFinder {
         return offer.item(new ProductId(productId))
                 .orElseThrow(() ->
                         new ProblemException(
-                                SaleProblem.EVENT_NOT_FOUND,
-                                "The event does not sell the wine " + productId));
+                                SaleProblem.SALE_NOT_FOUND,
+                                "The sale does not sell the wine " + productId));
     }
 
     /// @param productId the product ID, or null for the first item

@@ -10,7 +10,6 @@ import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.sale.Tier;
 import com.winemall.starter.web.Patch;
 import com.winemall.starter.web.ProblemException;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -48,7 +47,6 @@ import org.jspecify.annotations.Nullable;
 /// @param message the message in an allocation's future offers; null removes it
 /// @param waysToPay the accepted payment methods; null resets them to the shop's methods
 @SuppressWarnings("NullableOptional") // null: unchanged
-@Schema(name = "EventChange")
 record SalePatch(
         @Nullable
                 @Size(max = 200)
@@ -59,7 +57,7 @@ record SalePatch(
         @Nullable UUID productId,
         @Nullable @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
         @Nullable Optional<@Min(1) @Max(NewSale.PRICE_MAX) Long> price,
-        @Nullable @Size(min = 1, max = Offer.ITEMS_MAX) List<@Valid @NotNull ItemForm> items,
+        @Nullable @Size(min = 1, max = Offer.ITEMS_MAX) List<@Valid @NotNull NewSaleItem> items,
         @Nullable Optional<@Min(0) @Max(NewSale.MINIMUM_MAX) Integer> minimumBottles,
         @Nullable Instant startsAt,
         @Nullable Instant endsAt,
@@ -93,7 +91,7 @@ record SalePatch(
     }
 
     /// A wine keeps the limits that the request does not name, and the price of its allotment.
-    private SalePlan planOf(ItemForm form, Offer offer, SalePlan changed, Beacon beacon) {
+    private SalePlan planOf(NewSaleItem form, Offer offer, SalePlan changed, Beacon beacon) {
         var before = offer.item(new ProductId(form.productId())).orElse(null);
         if (before == null) {
             return form.planIn(changed);

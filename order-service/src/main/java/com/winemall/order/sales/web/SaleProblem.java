@@ -7,38 +7,38 @@ import java.util.UUID;
 
 public interface SaleProblem {
 
-    Problem EVENT_NOT_FOUND = new Problem("EVENT_NOT_FOUND", 404, "Event not found");
+    Problem SALE_NOT_FOUND = new Problem("SALE_NOT_FOUND", 404, "Sale not found");
     Problem NOT_ENOUGH_STOCK =
-            new Problem("NOT_ENOUGH_STOCK", 409, "There are too few units in stock for the event");
+            new Problem("NOT_ENOUGH_STOCK", 409, "There are too few units in stock for the sale");
     Problem UNITS_PROMISED =
             new Problem("UNITS_PROMISED", 409, "Customers have these units, or were offered them");
     Problem TERMS_PROMISED =
             new Problem("TERMS_PROMISED", 409, "The terms can change only in the entrants' favour");
     Problem WRONG_STATUS =
-            new Problem("WRONG_STATUS", 409, "The event's status does not allow this");
-    Problem EVENT_NOT_OPEN = new Problem("EVENT_NOT_OPEN", 409, "The event is not open");
-    Problem EVENT_CLOSED = new Problem("EVENT_CLOSED", 409, "The event has ended");
-    Problem EVENT_HAS_CUSTOMERS =
-            new Problem("EVENT_HAS_CUSTOMERS", 409, "Customers have taken part in the event");
-    Problem EVENT_STILL_OPEN =
-            new Problem("EVENT_STILL_OPEN", 409, "The event may be admitting customers");
+            new Problem("WRONG_STATUS", 409, "The sale's status does not allow this");
+    Problem SALE_NOT_OPEN = new Problem("SALE_NOT_OPEN", 409, "The sale is not open");
+    Problem SALE_CLOSED = new Problem("SALE_CLOSED", 409, "The sale has ended");
+    Problem SALE_HAS_CUSTOMERS =
+            new Problem("SALE_HAS_CUSTOMERS", 409, "Customers have taken part in the sale");
+    Problem SALE_STILL_OPEN =
+            new Problem("SALE_STILL_OPEN", 409, "The sale may be admitting customers");
     Problem SALE_IS_TARGET_RELEASE =
             new Problem(
                     "SALE_IS_TARGET_RELEASE",
                     409,
-                    "The event is set to receive an allocation's unsold units");
-    Problem SOLD_OUT = new Problem("SOLD_OUT", 409, "The event is sold out");
+                    "The sale is set to receive an allocation's unsold units");
+    Problem SOLD_OUT = new Problem("SOLD_OUT", 409, "The sale is sold out");
     Problem ALREADY_ENTERED =
-            new Problem("ALREADY_ENTERED", 409, "You have already entered this event");
+            new Problem("ALREADY_ENTERED", 409, "You have already entered this sale");
     Problem BELOW_MINIMUM =
-            new Problem("BELOW_MINIMUM", 409, "The order is below the event's minimum quantity");
-    Problem INELIGIBLE = new Problem("INELIGIBLE", 403, "You cannot take part in this event");
+            new Problem("BELOW_MINIMUM", 409, "The order is below the sale's minimum quantity");
+    Problem INELIGIBLE = new Problem("INELIGIBLE", 403, "You cannot take part in this sale");
     Problem INVALID_TICKET =
             new Problem("INVALID_TICKET", 400, "The waiting-room ticket is invalid");
     Problem ENTRY_NOT_FOUND =
-            new Problem("ENTRY_NOT_FOUND", 404, "You have not entered this event");
-    Problem EVENT_NOT_CLOSED =
-            new Problem("EVENT_NOT_CLOSED", 409, "The event has not returned its units yet");
+            new Problem("ENTRY_NOT_FOUND", 404, "You have not entered this sale");
+    Problem SALE_NOT_CLOSED =
+            new Problem("SALE_NOT_CLOSED", 409, "The sale has not returned its units yet");
     Problem ALLOCATION_REQUEST_NOT_FOUND = new Problem("ALLOCATION_REQUEST_NOT_FOUND", 404, "Request not found");
     Problem ALLOCATION_REQUEST_GRANTED = new Problem("ALLOCATION_REQUEST_GRANTED", 409, "The request has been granted");
     Problem CUSTOMER_OWES_PAYMENTS =
@@ -54,6 +54,6 @@ public interface SaleProblem {
     }
 
     static ProblemException notFound(UUID id) {
-        return new ProblemException(EVENT_NOT_FOUND, "There is no event with the id " + id);
+        return new ProblemException(SALE_NOT_FOUND, "There is no sale with the id " + id);
     }
 }

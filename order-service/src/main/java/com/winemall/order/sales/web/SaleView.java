@@ -12,7 +12,6 @@ import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.order.sales.core.sale.SaleKind;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.sale.Tier;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -40,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 /// @param ballot the rules and progress; ballots only
 /// @param now the server time, for countdowns that must not depend on the client's clock
 /// @param items the wines on offer
-@Schema(name = "EventView")
 record SaleView(
         SaleId id,
         @Nullable SaleKind kind,
@@ -56,7 +54,7 @@ record SaleView(
         @Nullable String lotteryHash,
         @Nullable BallotView ballot,
         Instant now,
-        @Nullable List<Item> items) {
+        @Nullable List<SaleItem> items) {
 
     /// The protection against bots and duplicate accounts; absent if there is none.
     @JsonProperty
@@ -86,8 +84,7 @@ record SaleView(
     /// @param status the sale status of this wine
     /// @param missing the additional units needed before the sale can open
     /// @param cancellationMessage the merchant's cancellation message; present only after cancellation
-    @Schema(name = "EventItem")
-    record Item(
+    record SaleItem(
             ProductId productId,
             int quantity,
             @Nullable Long price,
@@ -100,9 +97,9 @@ record SaleView(
             @Nullable Integer missing,
             @Nullable String cancellationMessage) {}
 
-    private Item asItem() {
+    private SaleItem asItem() {
         var tiers = plan.tiers().isEmpty() ? null : plan.tiers();
-        return new Item(
+        return new SaleItem(
                 plan.productId(),
                 plan.quantity(),
                 plan.price(),

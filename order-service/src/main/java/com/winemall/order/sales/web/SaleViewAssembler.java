@@ -140,31 +140,31 @@ public class SaleViewAssembler {
                         SaleProblem.WRONG_STATUS,
                         what,
                         !sale.isAllocation()
-                                ? Map.of("eventStatus", status)
+                                ? Map.of("saleStatus", status)
                                 : Map.of(
-                                        "eventStatus",
+                                        "saleStatus",
                                         status,
                                         "allocationStatus",
                                         AllocationStatus.of(sale)));
             }
             case SaleRefusal.HasCustomers _ ->
                     new ProblemException(
-                            SaleProblem.EVENT_HAS_CUSTOMERS, "Close it or cancel it instead");
+                            SaleProblem.SALE_HAS_CUSTOMERS, "Close it or cancel it instead");
             case SaleRefusal.StillOpen _ ->
                     new ProblemException(
-                            SaleProblem.EVENT_STILL_OPEN, "Close it, and try again in a moment");
+                            SaleProblem.SALE_STILL_OPEN, "Close it, and try again in a moment");
             case SaleRefusal.IsTargetRelease _ ->
                     new ProblemException(
                             SaleProblem.SALE_IS_TARGET_RELEASE,
                             "Choose another leftover for the allocation first");
             case SaleRefusal.NotOpen(var startsAt) ->
                     new ProblemException(
-                            SaleProblem.EVENT_NOT_OPEN,
+                            SaleProblem.SALE_NOT_OPEN,
                             "The offers have not been sent yet",
                             Map.of("startsAt", startsAt));
             case SaleRefusal.Ended(var endsAt) ->
                     new ProblemException(
-                            SaleProblem.EVENT_CLOSED, "The time to decide ended at " + endsAt);
+                            SaleProblem.SALE_CLOSED, "The time to decide ended at " + endsAt);
             case SaleRefusal.NoShare _ ->
                     new ProblemException(
                             SaleProblem.INELIGIBLE, "You have no share in this allocation");

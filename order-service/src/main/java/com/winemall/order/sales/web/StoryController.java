@@ -40,13 +40,13 @@ class StoryController {
             description =
                     """
                     Returns the `text` and `picture` of a release or ballot, if set. The image is
-                    served at `/api/shop/pictures/{name}`. Fails with `EVENT_NOT_FOUND` for an
+                    served at `/api/shop/pictures/{name}`. Fails with `SALE_NOT_FOUND` for an
                     allocation, whose story is private to listed customers; see `GET
                     /api/allocations/me`.
                     """)
     @PermitAll
-    @ProblemCodes("404 EVENT_NOT_FOUND")
-    @GetMapping("/api/events/{id}/story")
+    @ProblemCodes("404 SALE_NOT_FOUND")
+    @GetMapping("/api/sales/{id}/story")
     SaleStory ofRelease(@PathVariable UUID id) {
         return stories.find(known.release(id).id()).orElse(SaleStory.NONE);
     }
@@ -56,7 +56,7 @@ class StoryController {
             summary = "Retrieve an allocation's story",
             description = "Returns the story's `text` and `picture`, if set.")
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @ProblemCodes("404 SALE_NOT_FOUND")
     @GetMapping("/api/allocations/{id}/story")
     SaleStory ofAllocation(@PathVariable UUID id) {
         return stories.find(known.allocation(id).id()).orElse(SaleStory.NONE);
@@ -72,8 +72,8 @@ class StoryController {
                     """)
     @RolesAllowed("ADMIN")
     @NoStaffDecision
-    @ProblemCodes("404 EVENT_NOT_FOUND")
-    @PutMapping("/api/events/{id}/story")
+    @ProblemCodes("404 SALE_NOT_FOUND")
+    @PutMapping("/api/sales/{id}/story")
     SaleStory replace(@PathVariable UUID id, @Valid @RequestBody StoryForm body) {
         var offer = known.storedOffer(id);
         var story = body.story(pictures, "");

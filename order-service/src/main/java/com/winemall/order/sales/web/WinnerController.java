@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 /// Shows staff who has won in a ballot, because its published result has only pseudonyms.
-@Tag(name = "EventReport")
+@Tag(name = "ReleaseReport")
 @RestController
 class WinnerController {
 
@@ -35,8 +35,8 @@ class WinnerController {
                     and draw position.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
-    @GetMapping("/api/events/{id}/winners")
+    @ProblemCodes("404 SALE_NOT_FOUND")
+    @GetMapping("/api/sales/{id}/winners")
     PageOf<BallotRepository.Winner> winners(@PathVariable UUID id, @Valid Paging paging) {
         paging.refuseAfter();
         var sale = known.get(id);

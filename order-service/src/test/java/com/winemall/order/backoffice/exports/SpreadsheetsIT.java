@@ -377,7 +377,7 @@ class SpreadsheetsIT {
                 .params(release, release, ofRelease.value())
                 .update();
         try {
-            var earned = report("eventId=" + release);
+            var earned = report("saleId=" + release);
             var month = report("from=2007-01-01&until=2007-01-31");
 
             assertThat(earned.text("/sale/name") + " " + earned.text("from"))
@@ -404,7 +404,7 @@ class SpreadsheetsIT {
         "/api/reports/sales?from=2001-01-01&until=2002-01-01, until",
         "/api/reports/sales?from=2001-01-01, until",
         "/api/reports/sales, from",
-        "/api/reports/sales?eventId=00000000-0000-0000-0000-000000000000, eventId"
+        "/api/reports/sales?saleId=00000000-0000-0000-0000-000000000000, saleId"
     })
     void a_period_that_is_not_understood_is_refused(String path, String parameter) {
         assertThat(get(path).expect(400).invalidField()).isEqualTo(parameter);

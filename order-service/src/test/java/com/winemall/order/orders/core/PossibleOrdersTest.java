@@ -8,7 +8,7 @@ import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.STORE;
 import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
-import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
+import static com.winemall.order.orders.core.StoredOrder.anOrderOfASale;
 import static com.winemall.order.orders.core.StoredOrder.canceled;
 import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -125,7 +125,7 @@ class PossibleOrdersTest {
                                 anOrder(),
                                 anOrder(TO_ADDRESS),
                                 anOrder(Fulfilment.pickup(STORE.id())),
-                                anOrderOfAnEvent(WhenOutOfStock.BACKORDER),
+                                anOrderOfASale(WhenOutOfStock.BACKORDER),
                                 onTrial,
                                 payingBy(PaymentMethod.AT_PICKUP, Fulfilment.pickup(STORE.id())),
                                 payingBy(PaymentMethod.TRANSFER, TO_ADDRESS)));

@@ -193,7 +193,7 @@ public final class StoredOrder {
         return new PricedLine(BAROLO, LocalizedText.of("Barolo"), price, quantity);
     }
 
-    public static StoredOrder anOrderOfAnEvent(WhenOutOfStock whenOutOfStock) {
+    public static StoredOrder anOrderOfASale(WhenOutOfStock whenOutOfStock) {
         return new StoredOrder(
                 Order.ofSale(
                         ID,

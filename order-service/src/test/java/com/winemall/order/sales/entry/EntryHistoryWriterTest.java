@@ -91,7 +91,7 @@ class EntryHistoryWriterTest {
     }
 
     private double dropped() {
-        return meters.get("winemall.event.results.dropped").counter().count();
+        return meters.get("winemall.entry.history.dropped").counter().count();
     }
 
     private final class FailingHistory extends EntryHistoryRepository {

@@ -80,7 +80,7 @@ class StockController {
             summary = "Retrieve a product's stock",
             description =
                     """
-                    `allotted` is the part of `held` that scheduled and open sale events have left
+                    `allotted` is the part of `held` that scheduled and open sales have left
                     to sell.
                     """)
     @RolesAllowed("CELLAR")
@@ -108,13 +108,13 @@ class StockController {
             summary = "Receive stock",
             description =
                     """
-                    Idempotent by `reference`. With `eventId`, the units are reserved for that sale
-                    event until it ends, instead of filling backorders. The event must be scheduled
+                    Idempotent by `reference`. With `saleId`, the units are reserved for that sale
+                    until it ends, instead of filling backorders. The sale must be scheduled
                     or open for this product, and sells more than its `quantity` only after you
                     raise it.
                     """)
     @RolesAllowed("CELLAR")
-    @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 EVENT_NOT_PLANNED"})
+    @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 SALE_NOT_PLANNED"})
     @PostMapping("/receipts")
     StockView receive(Caller caller, @PathVariable UUID id, @Valid @RequestBody Receipt receipt) {
         return transaction.execute(_ -> received(id, receipt, caller));
@@ -136,19 +136,19 @@ class StockController {
     }
 
     private ReceiveStockHandler.Outcome count(ProductId product, Receipt receipt) {
-        if (receipt.eventId() == null) {
+        if (receipt.saleId() == null) {
             return receiving.handle(product, receipt.quantity(), receipt.reference());
         }
         return receiving
                 .handleFor(
-                        new SaleId(receipt.eventId()),
+                        new SaleId(receipt.saleId()),
                         product,
                         receipt.quantity(),
                         receipt.reference())
                 .orElseThrow(() ->
                         new ProblemException(
-                                ProductProblem.EVENT_NOT_PLANNED,
-                                "Nothing was counted. Name another event, or none"));
+                                ProductProblem.SALE_NOT_PLANNED,
+                                "Nothing was counted. Name another sale, or none"));
     }
 
     /// @param id the product ID
@@ -158,7 +158,7 @@ class StockController {
                     """
                     A negative quantity writes stock off. If too few units are unreserved, returns
                     `STOCK_HELD` with `onHand`, `held` and the IDs of the reserving `orders`. For an
-                    open sale event's stock, use `POST /api/events/{id}/write-offs`.
+                    open sale's stock, use `POST /api/sales/{id}/write-offs`.
                     """)
     @RolesAllowed("CELLAR")
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 STOCK_HELD"})
@@ -190,7 +190,7 @@ class StockController {
         var orders = openOrders.unpaid(productId);
         throw new ProblemException(
                 ProductProblem.STOCK_HELD,
-                "Of %d bottles on hand %d are held for orders and sale events. Write off those of a sale at /api/events/{id}/write-offs"
+                "Of %d bottles on hand %d are held for orders and sales. Write off those of a sale at /api/sales/{id}/write-offs"
                         .formatted(stock.onHand(), stock.held()),
                 Map.of("onHand", stock.onHand(), "held", stock.held(), "orders", orders));
     }
@@ -199,12 +199,12 @@ class StockController {
     ///
     /// @param quantity the number of units received
     /// @param reference the receipt's unique reference; duplicates are ignored
-    /// @param eventId the ID of the sale to reserve the units for
+    /// @param saleId the ID of the sale to reserve the units for
     @Schema(name = "StockReceipt")
     record Receipt(
             @NotNull @Min(1) @Max(1_000_000) Integer quantity,
             @NotBlank @Size(max = 100) String reference,
-            @Nullable UUID eventId)
+            @Nullable UUID saleId)
             implements StrictBody {}
 
     /// A manual stock adjustment.

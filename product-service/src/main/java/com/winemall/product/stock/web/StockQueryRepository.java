@@ -49,7 +49,7 @@ class StockQueryRepository {
                                        as overdue,
                                    coalesce(sum(h.quantity) filter (where h.expires_at <= :now
                                                                       and a.state = 'OPEN'), 0)
-                                       as overdue_of_events
+                                       as overdue_of_sales
                             from stock_hold h
                             left join stock_allotment a
                               on a.sale_id = h.sale_id and a.state = 'OPEN'
@@ -57,7 +57,7 @@ class StockQueryRepository {
                         cross join lateral (
                             -- The units of a sale's expired hold are the sale's again.
                             select coalesce(sum(rest), 0) as rest,
-                                   coalesce(sum(rest), 0) + holds.overdue_of_events as allotted
+                                   coalesce(sum(rest), 0) + holds.overdue_of_sales as allotted
                             from (select rest
                                   from stock_allotment
                                   where product_id = s.product_id and state = 'OPEN'

@@ -44,7 +44,7 @@ class GrowthIT {
     private static final List<String> MAY_GROW =
             List.of(
                     // A report on twelve months by default, which is more than the small history.
-                    "/api/events/.id./allocations/suggestion(?!\\?months).*",
+                    "/api/sales/.id./allocations/suggestion(?!\\?months).*",
                     // Counts the recipients of an email to all customers.
                     "/api/announcements/.id./estimate.*",
                     // Counts the index entries of each listed code's uses. The code here is never
@@ -59,7 +59,7 @@ class GrowthIT {
                     "(?!/api/orders).*[?&]after=.*",
                     // There is no ballot, lot, cancelled sale, former customer, finding or open
                     // saga.
-                    "/api/events/.id./(outcomes|winners|related-entries|lots/me|cancellation).*",
+                    "/api/sales/.id./(outcomes|winners|related-entries|lots/me|cancellation).*",
                     "/api/customers/.id./contact",
                     "/api/audit/findings/.id./repairs",
                     "/api/sagas/.orderId./preview.*",

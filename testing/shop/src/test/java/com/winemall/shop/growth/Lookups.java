@@ -76,7 +76,7 @@ final class Lookups {
     }
 
     private static String resource(String template, String segment) {
-        return template.startsWith("/api/events/{id}/allocations") ? "allocations" : segment;
+        return template.startsWith("/api/sales/{id}/allocations") ? "allocations" : segment;
     }
 
     private List<String> queries(JsonNode operation) {
@@ -142,7 +142,7 @@ final class Lookups {
         add(customerId, "customers", "users");
         add(customer.email(), "email", "recipient", "address");
         add(originals.wine().id(), "products", "productId", "ids", "variantsOf");
-        add(originals.release().id(), "events", "eventId");
+        add(originals.release().id(), "sales", "saleId");
         add(originals.campaign(), "coupon-campaigns");
         add(order.awaitInvoices(2).at("/0/id").asString(), "invoices");
         add(
@@ -178,7 +178,7 @@ final class Lookups {
                         .id();
         var words = Map.of("en", "News");
         add(allocation, "allocations");
-        create("announcements", Map.of("subject", words, "message", words, "eventId", allocation));
+        create("announcements", Map.of("subject", words, "message", words, "saleId", allocation));
         create(
                 "webhooks",
                 Map.of(

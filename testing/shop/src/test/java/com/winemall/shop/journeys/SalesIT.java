@@ -27,7 +27,7 @@ class SalesIT extends Journey {
         var crowd = shop.newShoppers(40);
         var release =
                 merchant.planSale(wine, 10, shop.now().plus(Duration.ofMinutes(10)), Map.of());
-        assertThat(outcomeOf(crowd.getFirst().enter(release))).isEqualTo("EVENT_NOT_OPEN");
+        assertThat(outcomeOf(crowd.getFirst().enter(release))).isEqualTo("SALE_NOT_OPEN");
 
         shop.advanceClockTo(release.startsAt());
         merchant.awaitStatus(release, "OPEN");
@@ -71,7 +71,7 @@ class SalesIT extends Journey {
 
         shop.advanceClockTo(release.endsAt());
 
-        assertThat(outcomeOf(shop.newShopper().enter(release))).isEqualTo("EVENT_CLOSED");
+        assertThat(outcomeOf(shop.newShopper().enter(release))).isEqualTo("SALE_CLOSED");
         merchant.awaitStock(wine, available(5));
     }
 

@@ -26,12 +26,12 @@ public record Sale(
 
     /// The address of the page on which the crowd waits.
     public String page() {
-        return isRelease() ? "/events/" + id : "/coupons";
+        return isRelease() ? "/sales/" + id : "/coupons";
     }
 
     /// The answer of the API that this page watches.
     String state() {
-        return isRelease() ? "/api/events/" + id : "/api/coupon-campaigns?size=100";
+        return isRelease() ? "/api/sales/" + id : "/api/coupon-campaigns?size=100";
     }
 
     String entries() {

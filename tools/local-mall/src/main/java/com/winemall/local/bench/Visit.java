@@ -212,8 +212,8 @@ final class Visit {
         while (true) {
             var answer = enterOnce(key);
             boolean isOpening = now() - sale.start().toEpochMilli() < OPENS_WITHIN;
-            if (answer.status() == 409 && isOpening && answer.body().contains("EVENT_NOT_OPEN")) {
-                results.setback("entry returned EVENT_NOT_OPEN");
+            if (answer.status() == 409 && isOpening && answer.body().contains("SALE_NOT_OPEN")) {
+                results.setback("entry returned SALE_NOT_OPEN");
                 waitFor(between(250, 500));
             } else if ((answer.status() == 0 || answer.status() >= 502) && attempt < ATTEMPTS) {
                 results.setback("entry returned " + answer.status());

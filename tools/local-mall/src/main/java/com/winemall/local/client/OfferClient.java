@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Adds wines, sale events and coupon campaigns for demos and benchmarks.
+/// Adds wines, sales and coupon campaigns for demos and benchmarks.
 public final class OfferClient {
 
     /// Price of each wine added here, in minor units.
@@ -15,7 +15,7 @@ public final class OfferClient {
     /// Discount of each coupon, in minor units.
     public static final int DISCOUNT = 1000;
 
-    private static final Duration EVENT_LENGTH = Duration.ofHours(1);
+    private static final Duration SALE_LENGTH = Duration.ofHours(1);
     private static final Duration CAMPAIGN_LENGTH = Duration.ofHours(2);
 
     private final MallClient mall;
@@ -53,34 +53,34 @@ public final class OfferClient {
         return create("/api/products", wine);
     }
 
-    /// Opens a sale event without a waitlist.
+    /// Opens a sale without a waitlist.
     ///
     /// @param units the units allotted to the sale
     /// @return its id
-    public String event(String name, String wine, int units) {
-        return event(name, wine, units, Map.of());
+    public String release(String name, String wine, int units) {
+        return release(name, wine, units, Map.of());
     }
 
-    /// Opens a sale event.
+    /// Opens a sale.
     ///
     /// @param more further fields of the request
     /// @return its id
-    public String event(String name, String wine, int units, Map<String, Object> more) {
-        var id = plannedEvent(name, wine, units, Instant.now(), more);
-        mall.post("/api/events/" + id + "/open", admin, Map.of()).expect(200);
+    public String release(String name, String wine, int units, Map<String, Object> more) {
+        var id = plannedRelease(name, wine, units, Instant.now(), more);
+        mall.post("/api/sales/" + id + "/open", admin, Map.of()).expect(200);
         return id;
     }
 
-    /// Plans a sale event that opens by itself.
+    /// Plans a sale that opens by itself.
     ///
     /// @param more further fields of the request
     /// @return its id
-    public String plannedEvent(
+    public String plannedRelease(
             String name, String wine, int units, Instant start, Map<String, Object> more) {
-        Map<String, Object> event = new HashMap<>(more);
-        event.put("productId", wine);
-        event.put("quantity", units);
-        return plan(name, start, event);
+        Map<String, Object> sale = new HashMap<>(more);
+        sale.put("productId", wine);
+        sale.put("quantity", units);
+        return plan(name, start, sale);
     }
 
     /// Plans a release with this many units of each wine, and returns its id.
@@ -99,19 +99,19 @@ public final class OfferClient {
     }
 
     /// Whether a release has given all its bottles to exactly so many customers.
-    public boolean isSoldOutTo(String event, int customers) {
-        var path = "/api/events/" + event;
+    public boolean isSoldOutTo(String sale, int customers) {
+        var path = "/api/sales/" + sale;
         var status = mall.get(path, null).expect(200).body().get("status");
         var admitted = mall.get(path + "/statistics", null).expect(200).body().get("admitted");
         return status.asString().equals("SOLD_OUT") && admitted.asInt() == customers;
     }
 
     private String plan(String name, Instant start, Map<String, Object> terms) {
-        Map<String, Object> event = new HashMap<>(terms);
-        event.put("name", name + " " + Instant.now());
-        event.put("startsAt", start.toString());
-        event.put("endsAt", start.plus(EVENT_LENGTH).toString());
-        return create("/api/events", event);
+        Map<String, Object> sale = new HashMap<>(terms);
+        sale.put("name", name + " " + Instant.now());
+        sale.put("startsAt", start.toString());
+        sale.put("endsAt", start.plus(SALE_LENGTH).toString());
+        return create("/api/sales", sale);
     }
 
     /// Starts a campaign.

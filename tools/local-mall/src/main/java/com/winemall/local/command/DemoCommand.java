@@ -16,7 +16,7 @@ import com.winemall.local.demo.InvoicesDemo;
 import com.winemall.local.demo.OrderDemo;
 import com.winemall.local.demo.PickupDemo;
 import com.winemall.local.demo.ReplenishmentDemo;
-import com.winemall.local.demo.SaleEventDemo;
+import com.winemall.local.demo.ReleaseDemo;
 import com.winemall.local.demo.SoakDemo;
 import com.winemall.local.demo.VerifyBallotScript;
 import com.winemall.local.parts.JvmUsage;
@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         })
 public final class DemoCommand implements Callable<Integer> {
 
-    /// Long enough for all customers of the sale event to get an answer, and for the admitted to
+    /// Long enough for all customers of the sale to get an answer, and for the admitted to
     /// pay, on a slow machine.
     private static final Duration RUSH_WINDOW = Duration.ofMinutes(3);
 
@@ -149,7 +149,7 @@ public final class DemoCommand implements Callable<Integer> {
         boolean allHold;
         try (var settings = DemoSettings.withWindow(context, RUSH_WINDOW, out())) {
             allHold =
-                    new SaleEventDemo(context.mall(), admin, settings.paymentWindow(), out()).run();
+                    new ReleaseDemo(context.mall(), admin, settings.paymentWindow(), out()).run();
         }
         return verdict(allHold);
     }

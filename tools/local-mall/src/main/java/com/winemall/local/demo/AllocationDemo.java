@@ -132,20 +132,20 @@ public final class AllocationDemo extends Demo {
                         now.plus(TIME_TO_DECIDE).toString(),
                         "paymentWindow",
                         TIME_TO_PAY_A_REQUEST.toString());
-        id = mall.post("/api/events", admin, plan).expect(201).body().get("id").asString();
+        id = mall.post("/api/sales", admin, plan).expect(201).body().get("id").asString();
         await("the bottles are reserved", () -> status().equals("OPEN"));
         check("bottles on general sale", 0, stock(wine, "available"));
 
         check(
                 "a list of 500 bottles is refused",
                 409,
-                mall.put(event("/allocations"), admin, list(_ -> 1)).status());
-        mall.put(event("/allocations"), admin, list(i -> i < 100 ? 2 : i < 195 ? 1 : 0))
+                mall.put(sale("/allocations"), admin, list(_ -> 1)).status());
+        mall.put(sale("/allocations"), admin, list(i -> i < 100 ? 2 : i < 195 ? 1 : 0))
                 .expect(200);
         var friend = customers.getLast();
         var given =
                 mall.post(
-                                event("/allocations/grants"),
+                                sale("/allocations/grants"),
                                 admin,
                                 Map.of("email", friend.email(), "quantity", BY_HAND))
                         .expect(201);
@@ -177,7 +177,7 @@ public final class AllocationDemo extends Demo {
                 "20 decline. 100 request a bottle, the last in the list first. %d request one and close their accounts.",
                 LEAVING);
         some(140, 160)
-                .forEach(it -> mall.delete(event("/entries/me"), it.accessToken()).expect(204));
+                .forEach(it -> mall.delete(sale("/entries/me"), it.accessToken()).expect(204));
         some(200, 300).reversed().forEach(this::request);
         for (var leaving : some(190, 195)) {
             request(leaving);
@@ -218,7 +218,7 @@ public final class AllocationDemo extends Demo {
 
     private void theRequestsGetTheRest() throws InterruptedException {
         step("The deadline passes. 75 bottles go to requests; 10 of those customers do not pay.");
-        mall.post(event("/close"), admin, Map.of()).expect(200);
+        mall.post(sale("/close"), admin, Map.of()).expect(200);
         check("granted in list order", granted().equals(ids(some(200, 275))));
         atOnce(some(210, 275), this::payTheRequest);
 
@@ -238,14 +238,14 @@ public final class AllocationDemo extends Demo {
     }
 
     private void request(Customer customer) {
-        mall.put(event("/allocation-requests/me"), customer.accessToken(), Map.of("quantity", 1)).expect(200);
+        mall.put(sale("/allocation-requests/me"), customer.accessToken(), Map.of("quantity", 1)).expect(200);
     }
 
     private void buy(Customer customer, int bottles, Runnable ordered) {
         var entry =
                 persist(() ->
                         mall.post(
-                                event("/entries"),
+                                sale("/entries"),
                                 customer.accessToken(),
                                 Map.of("quantity", bottles),
                                 Map.of("Idempotency-Key", id)));
@@ -256,7 +256,7 @@ public final class AllocationDemo extends Demo {
     private void payTheRequest(Customer customer) {
         payByCard(
                 customer,
-                get(event("/allocation-requests/me"), customer.accessToken()).get("orderId").asString());
+                get(sale("/allocation-requests/me"), customer.accessToken()).get("orderId").asString());
     }
 
     private static void atOnce(List<Customer> some, Consumer<Customer> action) {
@@ -273,7 +273,7 @@ public final class AllocationDemo extends Demo {
     }
 
     private List<String> granted() {
-        return get(event("/allocations"))
+        return get(sale("/allocations"))
                 .valueStream()
                 .filter(row -> row.get("granted").asInt() > 0)
                 .map(row -> row.get("customerId").asString())
@@ -296,7 +296,7 @@ public final class AllocationDemo extends Demo {
         return get("/api/allocations/" + id);
     }
 
-    private String event(String path) {
-        return "/api/events/" + id + path;
+    private String sale(String path) {
+        return "/api/sales/" + id + path;
     }
 }

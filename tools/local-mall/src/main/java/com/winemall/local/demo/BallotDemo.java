@@ -156,7 +156,7 @@ public final class BallotDemo extends Demo {
                         TIME_TO_PAY.toString(),
                         "ballot",
                         terms);
-        id = mall.post("/api/events", admin, ballot).expect(201).body().get("id").asString();
+        id = mall.post("/api/sales", admin, ballot).expect(201).body().get("id").asString();
         await(
                 "all wines are open for entries",
                 () ->
@@ -201,7 +201,7 @@ public final class BallotDemo extends Demo {
         return mall.post(path() + "/entries", customer.accessToken(), entry).expect(202);
     }
 
-    /// Returns the event as an entrant can save it before the draw.
+    /// Returns the sale as an entrant can save it before the draw.
     private JsonNode theListCloses() throws InterruptedException {
         await(
                 "the list is published",
@@ -285,7 +285,7 @@ public final class BallotDemo extends Demo {
                         read(path() + "/lots").asString(),
                         read(path() + "/admissions").asString(),
                         outcomes,
-                        read("/api/events/receipt-keys").toString(),
+                        read("/api/sales/receipt-keys").toString(),
                         receipt));
     }
 
@@ -429,7 +429,7 @@ public final class BallotDemo extends Demo {
     }
 
     private String path() {
-        return "/api/events/" + id;
+        return "/api/sales/" + id;
     }
 
     private JsonNode read(String path) {

@@ -238,7 +238,7 @@ public final class BotsDemo extends Demo {
     private Release plan(Map<String, Object> safeguards, Instant start) {
         var offers = new OfferClient(mall, admin);
         var id =
-                offers.plannedEvent(
+                offers.plannedRelease(
                         "Contested",
                         offers.wine("Contested", UNITS),
                         UNITS,
@@ -246,7 +246,7 @@ public final class BotsDemo extends Demo {
                         Map.of("safeguards", safeguards, "waitingLine", true));
         return new Release(
                 id,
-                get("/api/events/" + id).get("lotteryHash").asString(),
+                get("/api/sales/" + id).get("lotteryHash").asString(),
                 new ConcurrentHashMap<>());
     }
 
@@ -392,7 +392,7 @@ public final class BotsDemo extends Demo {
         var keys = Files.createTempFile("keys", ".json");
         try {
             Files.writeString(log, get(release.path() + "/admissions", null).asString());
-            Files.writeString(keys, get("/api/events/receipt-keys").toString());
+            Files.writeString(keys, get("/api/sales/receipt-keys").toString());
             var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
             var process =
                     new ProcessBuilder(
@@ -428,7 +428,7 @@ public final class BotsDemo extends Demo {
     private record Release(String id, String lotteryHash, Map<Customer, JsonNode> answers) {
 
         String path() {
-            return "/api/events/" + id;
+            return "/api/sales/" + id;
         }
 
         Stream<Customer> those(List<Customer> among, Predicate<JsonNode> answered) {

@@ -57,8 +57,8 @@ public final class PickupDemo extends Demo {
         var customer = mall.login(email, PASSWORD);
 
         step("An administrator opens a release of one bottle.");
-        var event = offers.event("Pick-up", wine, 1, Map.of("price", PRICE));
-        var order = win(event, customer);
+        var sale = offers.release("Pick-up", wine, 1, Map.of("price", PRICE));
+        var order = win(sale, customer);
         pay(order, customer);
 
         step("Staff hand the bottle over in the store.");
@@ -68,7 +68,7 @@ public final class PickupDemo extends Demo {
         readTimeline(order, customer);
 
         boolean allHold = finish();
-        showPages(email, event, order);
+        showPages(email, sale, order);
         return allHold;
     }
 
@@ -103,8 +103,8 @@ public final class PickupDemo extends Demo {
     }
 
     /// @return the order's id
-    private String win(String event, String customer) throws InterruptedException {
-        var path = "/api/events/" + event + "/entries";
+    private String win(String sale, String customer) throws InterruptedException {
+        var path = "/api/sales/" + sale + "/entries";
         var entry = mall.post(path, customer, Map.of()).expect(201).body();
         see("she enters the release", "ADMITTED", entry.get("outcome").asString());
         see(
@@ -168,11 +168,11 @@ public final class PickupDemo extends Demo {
                                 && entry.get("outcome").asString().equals("DONE"));
     }
 
-    private void showPages(String email, String event, String order) {
+    private void showPages(String email, String sale, String order) {
         var shop = "http://localhost:" + settings.port();
         out.printf("As %s, password \"%s\":%n", email, PASSWORD);
         out.printf("  the order    %s/orders/%s%n", shop, order);
-        out.printf("  the release  %s/events/%s%n", shop, event);
+        out.printf("  the release  %s/sales/%s%n", shop, sale);
         out.printf("  age check    %s/adult-check%n", shop);
         out.printf("As %s, password \"%s\":%n", Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
         out.printf("  the order    %s/console/orders/%s%n", shop, order);

@@ -114,7 +114,7 @@ public final class SoakDemo extends Demo {
     private void play(Part victim) throws InterruptedException {
         var offers = new OfferClient(mall, admin);
         var shelf = offers.wine("Everyday", CUSTOMERS);
-        var release = offers.event("Soak", offers.wine("Soak", BOTTLES), BOTTLES);
+        var release = offers.release("Soak", offers.wine("Soak", BOTTLES), BOTTLES);
         var campaign = offers.campaign("Soak", CUSTOMERS);
         var customers = CustomerFactory.make(CUSTOMERS, admin);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -127,7 +127,7 @@ public final class SoakDemo extends Demo {
                 TimeUnit.NANOSECONDS.sleep(BETWEEN_CUSTOMERS.toNanos());
             }
         }
-        persist(() -> mall.post("/api/events/" + release + "/close", admin, Map.of())).expect(200);
+        persist(() -> mall.post("/api/sales/" + release + "/close", admin, Map.of())).expect(200);
     }
 
     private void noteFailure(Runnable task) {
@@ -159,7 +159,7 @@ public final class SoakDemo extends Demo {
 
     /// Returns the id of the order, or an empty text if the release is sold out.
     private String enter(Visit visit) {
-        var entry = postOnce("/api/events/" + visit.release() + "/entries", visit, Map.of());
+        var entry = postOnce("/api/sales/" + visit.release() + "/entries", visit, Map.of());
         return entry.hasCode("SOLD_OUT") ? "" : entry.expect(201).body().get("orderId").asString();
     }
 

@@ -18,10 +18,10 @@ public record VerifyBallotScript(Path project) {
 
     /// What an entrant has saved, each as the shop has sent it.
     ///
-    /// @param event the event, saved after its list closed
+    /// @param sale the sale, saved after its list closed
     /// @param keys the JWK set of the receipts
     public record Evidence(
-            String event,
+            String sale,
             String list,
             String result,
             String outcomes,
@@ -61,7 +61,7 @@ public record VerifyBallotScript(Path project) {
             var command = new ArrayList<>(List.of("node", "docs/verify-ballot.mjs"));
             for (var content :
                     List.of(
-                            evidence.event(),
+                            evidence.sale(),
                             evidence.list(),
                             evidence.result(),
                             evidence.outcomes(),

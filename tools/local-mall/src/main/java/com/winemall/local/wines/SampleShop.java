@@ -63,7 +63,7 @@ public final class SampleShop {
                             ## How to buy
 
                             - Order from [our cellar](/), for delivery or pick-up.
-                            - Join a [limited release](/events).
+                            - Join a [limited release](/sales).
                             """,
                             "fr",
                             """
@@ -72,7 +72,7 @@ public final class SampleShop {
                             ## Comment acheter
 
                             - Commandez dans [notre cave](/), en livraison ou en retrait.
-                            - Participez à une [vente limitée](/events).
+                            - Participez à une [vente limitée](/sales).
                             """,
                             "ko",
                             """
@@ -81,7 +81,7 @@ public final class SampleShop {
                             ## 구매 방법
 
                             - [와인 목록](/)에서 주문하고 배송이나 픽업으로 받으세요.
-                            - [한정 판매](/events)에 참여하세요.
+                            - [한정 판매](/sales)에 참여하세요.
                             """));
     private static final int RELEASE_BOTTLES = 6;
     private static final Duration RELEASE_LENGTH = Duration.ofDays(30);
@@ -105,7 +105,7 @@ public final class SampleShop {
                         .gather(Gatherers.mapConcurrent(WINES_AT_ONCE, this::add))
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         out.printf("  %d sample wines added%n", ids.size());
-        var sales = mall.get("/api/events?size=1", admin).expect(200).body();
+        var sales = mall.get("/api/sales?size=1", admin).expect(200).body();
         if (sales.get("content").isEmpty()) {
             release(Objects.requireNonNull(ids.get(RELEASE_WINE)));
         }
@@ -155,7 +155,7 @@ public final class SampleShop {
                         now.toString(),
                         "endsAt",
                         now.plus(RELEASE_LENGTH).toString());
-        create("/api/events", release, "release-" + now);
+        create("/api/sales", release, "release-" + now);
         out.printf("  a release of %d bottles added%n", RELEASE_BOTTLES);
     }
 

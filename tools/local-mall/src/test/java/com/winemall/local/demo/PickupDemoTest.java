@@ -42,10 +42,10 @@ class PickupDemoTest {
                             Map.entry("GET /api/users/me", "200 {'emailConfirmed':true}"),
                             Map.entry("POST /api/orders", "403 {'code':'ADULT_CHECK_REQUIRED'}"),
                             Map.entry("POST /api/users/me/identification", "200 {'adult':true}"),
-                            Map.entry("POST /api/events", "201 {'id':'e'}"),
-                            Map.entry("POST /api/events/e/open", "200 {}"),
+                            Map.entry("POST /api/sales", "201 {'id':'e'}"),
+                            Map.entry("POST /api/sales/e/open", "200 {}"),
                             Map.entry(
-                                    "POST /api/events/e/entries",
+                                    "POST /api/sales/e/entries",
                                     "201 {'outcome':'ADMITTED','orderId':'o'}"),
                             Map.entry("GET /api/orders/o", "200 {'status':'NOTPAYED'}"),
                             Map.entry("POST /api/orders/o/payment", "200 {}"),
@@ -63,8 +63,8 @@ class PickupDemoTest {
     private final Map<String, Map<String, String>> changes =
             new ConcurrentHashMap<>(
                     Map.of(
-                            "POST /api/events/e/entries",
-                            Map.of("POST /api/events/e/entries", "409 {'code':'SOLD_OUT'}"),
+                            "POST /api/sales/e/entries",
+                            Map.of("POST /api/sales/e/entries", "409 {'code':'SOLD_OUT'}"),
                             "POST /api/orders/o/payment",
                             Map.of("GET /api/orders/o", "200 {'status':'PREPARING'}"),
                             "POST /api/orders/o/collection",

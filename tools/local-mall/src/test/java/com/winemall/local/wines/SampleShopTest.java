@@ -78,7 +78,7 @@ class SampleShopTest {
         } else if (exchange.getRequestURI().getPath().equals("/api/settings/pictures")) {
             answer(exchange, 200, "{\"name\":\"a.png\"}");
         } else {
-            if (exchange.getRequestURI().getPath().equals("/api/events")) {
+            if (exchange.getRequestURI().getPath().equals("/api/sales")) {
                 releases.add(JsonMapper.shared().readTree(exchange.getRequestBody()));
             } else {
                 wines.add(key);

@@ -1,14 +1,12 @@
 package com.winemall.starter.clients.api;
 
 import com.winemall.contracts.LocalizedText;
-import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /// The merchant's description of a sale.
 ///
 /// @param text the description as plain text, with line breaks preserved
 /// @param picture the file name of an uploaded image, served under `/api/shop/pictures/`
-@Schema(name = "EventStory")
 public record SaleStory(@Nullable LocalizedText text, @Nullable String picture) {
 
     public static final SaleStory NONE = new SaleStory(null, null);

@@ -36,7 +36,7 @@ class AdultCheckInterceptorTest {
         "ORDER,  GET,  /api/products,          stranger, allowed",
         "ACCESS, GET,  /api/products,          stranger, UNAUTHENTICATED",
         "ACCESS, GET,  /api/products/1,        customer, ADULT_CHECK_REQUIRED",
-        "ACCESS, GET,  /api/events,            customer, ADULT_CHECK_REQUIRED",
+        "ACCESS, GET,  /api/sales,            customer, ADULT_CHECK_REQUIRED",
         "ACCESS, GET,  /api/coupon-campaigns,  adult,    allowed",
         "ACCESS, GET,  /api/products,          staff,    allowed",
         "ACCESS, POST, /api/orders,            customer, ADULT_CHECK_REQUIRED"

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param orderId the ID of the order for the granted units
 public record AllocationRequest(
         UUID id,
-        SaleId eventId,
+        SaleId saleId,
         CustomerId customerId,
         int quantity,
         Instant requestedAt,
@@ -22,11 +22,11 @@ public record AllocationRequest(
         @Nullable OrderId orderId) {
 
     public AllocationRequest granted(int units, OrderId order) {
-        return new AllocationRequest(id, eventId, customerId, quantity, requestedAt, units, order);
+        return new AllocationRequest(id, saleId, customerId, quantity, requestedAt, units, order);
     }
 
     public static AllocationRequest pending(
-            UUID id, SaleId eventId, CustomerId customerId, int quantity, Instant requestedAt) {
-        return new AllocationRequest(id, eventId, customerId, quantity, requestedAt, null, null);
+            UUID id, SaleId saleId, CustomerId customerId, int quantity, Instant requestedAt) {
+        return new AllocationRequest(id, saleId, customerId, quantity, requestedAt, null, null);
     }
 }

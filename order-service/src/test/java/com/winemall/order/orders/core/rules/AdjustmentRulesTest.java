@@ -8,7 +8,7 @@ import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.NOON;
 import static com.winemall.order.orders.core.StoredOrder.TOTAL;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
-import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
+import static com.winemall.order.orders.core.StoredOrder.anOrderOfASale;
 import static com.winemall.order.orders.core.StoredOrder.completed;
 import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -227,7 +227,7 @@ class AdjustmentRulesTest {
 
     @Test
     void one_bottle_of_a_sale_is_refunded_or_cancelled_and_the_customer_keeps_the_others() {
-        var it = anOrderOfAnEvent(WhenOutOfStock.CANCEL).paid();
+        var it = anOrderOfASale(WhenOutOfStock.CANCEL).paid();
 
         refund(it, null, false, ONE_ALMAVIVA);
         cancel(it, THE_BAROLO);

@@ -4,7 +4,7 @@ import static com.winemall.order.orders.core.StoredOrder.DUE;
 import static com.winemall.order.orders.core.StoredOrder.ID;
 import static com.winemall.order.orders.core.StoredOrder.TIMES_TO_PAY;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
-import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
+import static com.winemall.order.orders.core.StoredOrder.anOrderOfASale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.WhenOutOfStock;
@@ -84,8 +84,8 @@ class ExtensionRulesTest {
     }
 
     @Test
-    void orders_of_sale_events_and_those_that_cannot_be_paid_get_no_more_time() {
-        assertThat(request(anOrderOfAnEvent(WhenOutOfStock.CANCEL).paymentRequested()))
+    void orders_of_sales_and_those_that_cannot_be_paid_get_no_more_time() {
+        assertThat(request(anOrderOfASale(WhenOutOfStock.CANCEL).paymentRequested()))
                 .isInstanceOf(Outcome.OthersWait.class);
         assertThat(request(anOrder())).isInstanceOf(Outcome.WrongStatus.class);
         assertThat(request(it.at(DUE))).isInstanceOf(Outcome.WrongStatus.class);

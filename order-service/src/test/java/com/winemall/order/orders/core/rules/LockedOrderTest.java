@@ -12,7 +12,7 @@ import static com.winemall.order.orders.core.StoredOrder.TIMES;
 import static com.winemall.order.orders.core.StoredOrder.TIMES_TO_PAY;
 import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
 import static com.winemall.order.orders.core.StoredOrder.anOrder;
-import static com.winemall.order.orders.core.StoredOrder.anOrderOfAnEvent;
+import static com.winemall.order.orders.core.StoredOrder.anOrderOfASale;
 import static com.winemall.order.orders.core.StoredOrder.canceled;
 import static com.winemall.order.orders.core.StoredOrder.completed;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -156,9 +156,9 @@ class LockedOrderTest {
         var request = placed(aGrantedRequest());
 
         assertThat(request.lines()).containsExactly(new OrderLine(ALMAVIVA, 2, 30_000L));
-        assertThat(List.of(request, placed(anOrderOfAnEvent(WhenOutOfStock.BACKORDER))))
+        assertThat(List.of(request, placed(anOrderOfASale(WhenOutOfStock.BACKORDER))))
                 .allMatch(it -> it.paymentWindow().equals(TIMES_TO_PAY.reservationWindow()));
-        assertThat(List.of(placed(anOrder()), placed(anOrderOfAnEvent(WhenOutOfStock.CANCEL))))
+        assertThat(List.of(placed(anOrder()), placed(anOrderOfASale(WhenOutOfStock.CANCEL))))
                 .allMatch(it -> it.paymentWindow().equals(TIMES_TO_PAY.paymentWindow()));
     }
 

@@ -1,4 +1,4 @@
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
@@ -19,8 +19,8 @@ import { text } from "../text";
 import { CancelSaleButton, CancellationProgress } from "./CancelSale";
 import { Ballot } from "./Ballot";
 import { Entries, Winners } from "./Entries";
-import { EventItems } from "./EventItems";
-import { EventState } from "./EventState";
+import { SaleItems } from "./SaleItems";
+import { SaleState } from "./SaleState";
 import { RelatedEntries } from "./RelatedEntries";
 import { Board } from "../Board";
 import { ReleaseLink } from "./ReleaseLink";
@@ -30,17 +30,17 @@ import { sumOf } from "./sumOf";
 
 const SECONDS_MAX = 120;
 
-/** A sale event with its bottles, its entries and their results. */
-export function EventPage({ id }: { id: string }) {
-  const path = apiPath("/api/events/{id}", { id });
-  const pace = (event?: SaleEvent) => (event?.status === "CLOSED" ? undefined : 1_000);
-  const event = useLoaded(path, pace);
-  const it = event.data;
+/** A sale with its bottles, its entries and their results. */
+export function SalePage({ id }: { id: string }) {
+  const path = apiPath("/api/sales/{id}", { id });
+  const pace = (sale?: Sale) => (sale?.status === "CLOSED" ? undefined : 1_000);
+  const sale = useLoaded(path, pace);
+  const it = sale.data;
   const statistics = useLoaded(
-    it && !it.ballot ? apiPath("/api/events/{id}/statistics", { id }) : undefined,
+    it && !it.ballot ? apiPath("/api/sales/{id}/statistics", { id }) : undefined,
     () => pace(it),
   );
-  if (event.problem) {
+  if (sale.problem) {
     return <Board title={text.notFound} />;
   }
   if (!it) return <main id="main" class="page" aria-busy="true" />;
@@ -49,15 +49,15 @@ export function EventPage({ id }: { id: string }) {
   return (
     <Board
       title={it.name}
-      aside={<EventState of={it} />}
-      action={<Actions event={it} reload={event.reload} />}
+      aside={<SaleState of={it} />}
+      action={<Actions sale={it} reload={sale.reload} />}
     >
       {it.cancellationMessage && <CancellationProgress of={id} />}
-      {it.ballot && <Ballot event={it} ballot={it.ballot} />}
-      <EventItems event={it} reload={event.reload} />
+      {it.ballot && <Ballot sale={it} ballot={it.ballot} />}
+      <SaleItems sale={it} reload={sale.reload} />
       {it.ballot?.stage === "DRAWN" && <Winners of={id} />}
       {it.ballot && it.ballot.stage !== "PLANNED" && (
-        <RelatedEntries event={it} ballot={it.ballot} />
+        <RelatedEntries sale={it} ballot={it.ballot} />
       )}
       <SaleStory of={id} />
       {it.status !== "CLOSED" && <ReleaseLink of={id} />}
@@ -96,16 +96,16 @@ export function EventPage({ id }: { id: string }) {
   );
 }
 
-function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<void> }) {
+function Actions({ sale, reload }: { sale: Sale; reload: () => Promise<void> }) {
   const { isBusy, problem, run } = useAction();
   const change = async (action: "open" | "pause" | "resume" | "close") => {
-    await call("POST", apiPath(`/api/events/{id}/${action}`, { id: event.id }));
+    await call("POST", apiPath(`/api/sales/{id}/${action}`, { id: sale.id }));
     await reload();
   };
-  const words = event.ballot ? text.ballot : text;
-  const waiting = sumOf(itemsOf(event), "waiting");
-  const isOpen = event.status === "OPEN" || event.status === "SOLD_OUT";
-  const isClosed = event.status === "CLOSED";
+  const words = sale.ballot ? text.ballot : text;
+  const waiting = sumOf(itemsOf(sale), "waiting");
+  const isOpen = sale.status === "OPEN" || sale.status === "SOLD_OUT";
+  const isClosed = sale.status === "CLOSED";
   const start = (action: "open" | "resume") => (
     <button
       class={action === "resume" ? "button primary" : "button"}
@@ -120,32 +120,32 @@ function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
     <>
       <Failure of={problem} />
       {isClosed ? (
-        <EarningsLink of={event.id} isMain />
-      ) : event.status === "PAUSED" ? (
+        <EarningsLink of={sale.id} isMain />
+      ) : sale.status === "PAUSED" ? (
         start("resume")
       ) : (
-        <AnnounceLink sale={event.id} isMain />
+        <AnnounceLink sale={sale.id} isMain />
       )}
       <MoreActions>
-        {event.status === "PAUSED" && <AnnounceLink sale={event.id} />}
+        {sale.status === "PAUSED" && <AnnounceLink sale={sale.id} />}
         {!isClosed && (
-          <a class="button" href={`${paths.events}/plan/${event.id}`}>
-            {words.changeEvent}
+          <a class="button" href={`${paths.sales}/plan/${sale.id}`}>
+            {words.changeSale}
           </a>
         )}
-        {!isClosed && event.status !== "SCHEDULED" && <EarningsLink of={event.id} />}
-        {event.status === "SCHEDULED" && start("open")}
-        {isOpen && !event.ballot && (
+        {!isClosed && sale.status !== "SCHEDULED" && <EarningsLink of={sale.id} />}
+        {sale.status === "SCHEDULED" && start("open")}
+        {isOpen && !sale.ballot && (
           <ConfirmButton
             label={text.pause}
             title={text.pauseTitle}
             keep={text.keepSelling}
             action={() => change("pause")}
           >
-            <p>{text.pauseEventDetail}</p>
+            <p>{text.pauseSaleDetail}</p>
           </ConfirmButton>
         )}
-        {!isClosed && (!event.ballot || event.ballot.stage === "DRAWN") && (
+        {!isClosed && (!sale.ballot || sale.ballot.stage === "DRAWN") && (
           <ConfirmButton
             label={text.close}
             title={words.closeTitle}
@@ -153,23 +153,23 @@ function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
             class="danger"
             action={() => change("close")}
           >
-            <p>{event.ballot ? text.ballot.closeDetail : text.closeDetail({ waiting })}</p>
+            <p>{sale.ballot ? text.ballot.closeDetail : text.closeDetail({ waiting })}</p>
           </ConfirmButton>
         )}
-        {!event.cancellationMessage && (
+        {!sale.cancellationMessage && (
           <CancelSaleButton
-            of={event.id}
+            of={sale.id}
             title={words.cancelSaleTitle}
             detail={text.cancelSaleDetail}
             reload={reload}
           />
         )}
-        {(event.status === "SCHEDULED" || isClosed) && (
+        {(sale.status === "SCHEDULED" || isClosed) && (
           <DeleteButton
-            name={event.name}
-            path={apiPath("/api/events/{id}", { id: event.id })}
+            name={sale.name}
+            path={apiPath("/api/sales/{id}", { id: sale.id })}
             detail={text.undo.release}
-            list={paths.events}
+            list={paths.sales}
           />
         )}
       </MoreActions>

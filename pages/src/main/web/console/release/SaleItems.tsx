@@ -1,5 +1,5 @@
 import { Fragment } from "preact";
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Field, type Fields } from "../../common/Field";
 import { day, money, number, time } from "../../common/format";
@@ -9,7 +9,7 @@ import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
 import { Action, MoreActions } from "../Action";
-import type { EventItem } from "../api";
+import type { SaleItem } from "../api";
 import { Figure } from "../Fact";
 import paths from "../paths.json";
 import { Runbook } from "../Runbook";
@@ -19,40 +19,40 @@ import { Amount } from "../stock/WineFields";
 import { text } from "../text";
 import { CancellationProgress, CancelWine } from "./CancelSale";
 import { Holders } from "./Entries";
-import { EventState } from "./EventState";
+import { SaleState } from "./SaleState";
 import { ItemTable, useChosenItem } from "./ItemTable";
 import { useWine } from "./useWine";
 import { AllocationRequests } from "./AllocationRequests";
 import { WriteOff } from "./WriteOff";
 
-type Props = { event: SaleEvent; reload: () => Promise<void> };
-type ItemProps = Props & { item: EventItem };
+type Props = { sale: Sale; reload: () => Promise<void> };
+type ItemProps = Props & { item: SaleItem };
 
 /** The wines of a release or a ballot, and the figures, actions and customers of the chosen one. */
-export function EventItems({ event, reload }: Props) {
-  const [item, choose] = useChosenItem(itemsOf(event));
-  const { id, ballot } = event;
+export function SaleItems({ sale, reload }: Props) {
+  const [item, choose] = useChosenItem(itemsOf(sale));
+  const { id, ballot } = sale;
   const { productId } = item;
   return (
     <>
       <ItemTable
-        items={itemsOf(event)}
+        items={itemsOf(sale)}
         chosen={item}
         choose={choose}
-        stateOf={(it) => <EventState of={{ ...it, ...(ballot && { ballot }) }} />}
+        stateOf={(it) => <SaleState of={{ ...it, ...(ballot && { ballot }) }} />}
         figures={[
           [text.price, ({ price }) => (price ? money(price) : text.offer.listPrice)],
           [text.perCustomer, (it) => number(it.perCustomer)],
           [text.left, (it) => `${number(it.remaining)} / ${number(it.quantity)}`],
-          ...(ballot ? [] : [[text.onWaitlist, (it: EventItem) => number(it.waiting)] as const]),
+          ...(ballot ? [] : [[text.onWaitlist, (it: SaleItem) => number(it.waiting)] as const]),
         ]}
       />
       {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
       <Fragment key={productId}>
-        {item.cancellationMessage && !event.cancellationMessage && (
+        {item.cancellationMessage && !sale.cancellationMessage && (
           <CancellationProgress of={id} productId={productId} />
         )}
-        <Bottles event={event} item={item} reload={reload} />
+        <Bottles sale={sale} item={item} reload={reload} />
         {item.status !== "SCHEDULED" && !ballot && (
           <>
             <AllocationRequests of={id} item={item} />
@@ -64,23 +64,23 @@ export function EventItems({ event, reload }: Props) {
   );
 }
 
-function Bottles({ event, item, reload }: ItemProps) {
-  const { id, ballot, startsAt, minimumBottles } = event;
+function Bottles({ sale, item, reload }: ItemProps) {
+  const { id, ballot, startsAt, minimumBottles } = sale;
   const { productId } = item;
   const wine = useWine(productId);
   const counted = useLoaded(
     item.status === "SCHEDULED" || ballot
       ? undefined
-      : apiPath("/api/events/{id}/audit", { id, productId }),
+      : apiPath("/api/sales/{id}/audit", { id, productId }),
     () => 2_000,
   ).data?.database;
   return (
     <Section
-      title={wine && itemsOf(event).length > 1 ? titleOf(wine) : text.bottles}
+      title={wine && itemsOf(sale).length > 1 ? titleOf(wine) : text.bottles}
       aside={
         <MoreActions label={text.actionsForWine}>
-          {item.status !== "CLOSED" && <Changes event={event} item={item} reload={reload} />}
-          {itemsOf(event).length > 1 && !item.cancellationMessage && (
+          {item.status !== "CLOSED" && <Changes sale={sale} item={item} reload={reload} />}
+          {itemsOf(sale).length > 1 && !item.cancellationMessage && (
             <CancelWine of={id} productId={productId} reload={reload} />
           )}
         </MoreActions>
@@ -103,11 +103,11 @@ function Bottles({ event, item, reload }: ItemProps) {
         )}
         {!!minimumBottles && text.offer.minimumIs({ bottles: minimumBottles })}{" "}
         {text.opensAt({ day: day(startsAt), at: time(startsAt) })}{" "}
-        {item.status !== "CLOSED" && deadlineText(nextDeadline({ ...event, status: "OPEN" }))}
+        {item.status !== "CLOSED" && deadlineText(nextDeadline({ ...sale, status: "OPEN" }))}
       </p>
       <CaseNotice of={wine} />
       {item.missing && <p class="notice danger">{text.missing({ units: item.missing })}</p>}
-      {event.reason && !itemsOf(event).some((it) => it.missing) && (
+      {sale.reason && !itemsOf(sale).some((it) => it.missing) && (
         <Runbook section="release-not-open" />
       )}
     </Section>
@@ -115,29 +115,29 @@ function Bottles({ event, item, reload }: ItemProps) {
 }
 
 function Changes({
-  event: { id, ballot },
+  sale: { id, ballot },
   item: { productId, quantity, status },
   reload,
 }: ItemProps) {
   const receive = async ({ received, reference }: Fields<"received" | "reference">) => {
-    const body = { quantity: Number(received), reference, eventId: id };
+    const body = { quantity: Number(received), reference, saleId: id };
     await call("POST", apiPath("/api/products/{id}/receipts", { id: productId }), { body });
   };
   const resize = async ({ total }: Fields<"total">) => {
     const body = { quantity: Number(total) };
-    await call("PATCH", apiPath("/api/events/{id}", { id, productId }), { body });
+    await call("PATCH", apiPath("/api/sales/{id}", { id, productId }), { body });
     await reload();
   };
   return (
     <>
       <Action
-        title={text.receiveForEvent}
+        title={text.receiveForSale}
         button={text.receiveNow}
         done={text.received}
         isCumulative
         action={receive}
       >
-        <p class="soft">{text.receiveForEventDetail}</p>
+        <p class="soft">{text.receiveForSaleDetail}</p>
         <Amount name="received" label={text.bottlesReceived} isRequired />
         <Field name="reference" label={text.reference} hint={text.referenceHint} required />
       </Action>

@@ -16,15 +16,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
-/// 5,000 customers enter a sale event of 100 bottles in the same second, each twice. Half of the
-/// admitted pay. The bottles of the others go to the waitlist, in order. Then the event closes.
-public final class SaleEventDemo extends Demo {
+/// 5,000 customers enter a sale of 100 bottles in the same second, each twice. Half of the
+/// admitted pay. The bottles of the others go to the waitlist, in order. Then the sale closes.
+public final class ReleaseDemo extends Demo {
 
     private static final int CUSTOMERS = 5_000;
     private static final int UNITS = 100;
     private static final int PAYERS = 50;
     private static final int FREED = UNITS - PAYERS;
-    private static final long EVENT_PRICE = 29_000;
+    private static final long SALE_PRICE = 29_000;
     private static final int UNAVAILABLE = 503;
     private static final int PAYMENT_TRIES_MAX = 30;
     private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
@@ -35,7 +35,7 @@ public final class SaleEventDemo extends Demo {
     private final Duration window;
 
     /// @param window the payment window
-    public SaleEventDemo(MallClient mall, String adminToken, Duration window, PrintWriter out) {
+    public ReleaseDemo(MallClient mall, String adminToken, Duration window, PrintWriter out) {
         super(mall, adminToken, out);
         this.window = window;
     }
@@ -46,30 +46,30 @@ public final class SaleEventDemo extends Demo {
         var customers = CustomerFactory.make(CUSTOMERS, admin);
         var offers = new OfferClient(mall, admin);
         var wine = offers.wine("Rush Cuvée", UNITS);
-        var event =
-                offers.event(
-                        "Rush", wine, UNITS, Map.of("price", EVENT_PRICE, "waitingLine", true));
+        var sale =
+                offers.release(
+                        "Rush", wine, UNITS, Map.of("price", SALE_PRICE, "waitingLine", true));
 
-        var rush = enterAtOnce(customers, event);
+        var rush = enterAtOnce(customers, sale);
         var admitted = rush.withOutcome("ADMITTED");
         var waiting = rush.withOutcome("WAITING");
 
         halfOfTheAdmittedPay(admitted);
-        theOthersDoNotPay(admitted, waiting, event);
-        theNextOnTheWaitlistPay(waiting, event);
+        theOthersDoNotPay(admitted, waiting, sale);
+        theNextOnTheWaitlistPay(waiting, sale);
 
         step("The release closes.");
-        mall.post("/api/events/" + event + "/close", admin, Map.of()).expect(200);
+        mall.post("/api/sales/" + sale + "/close", admin, Map.of()).expect(200);
         await(
                 "the release is closed",
-                () -> event(event).get("status").asString().equals("CLOSED"));
-        checkTotals(wine, event);
+                () -> sale(sale).get("status").asString().equals("CLOSED"));
+        checkTotals(wine, sale);
         return finish();
     }
 
-    private Rush enterAtOnce(List<Customer> customers, String event) throws InterruptedException {
+    private Rush enterAtOnce(List<Customer> customers, String sale) throws InterruptedException {
         step("The release is open. All customers enter at the same time, each twice.");
-        var rush = new Rush(mall, "/api/events/" + event + "/entries", out);
+        var rush = new Rush(mall, "/api/sales/" + sale + "/entries", out);
         rush.run(customers);
         var admitted = rush.withOutcome("ADMITTED");
         var waiting = rush.withOutcome("WAITING");
@@ -93,7 +93,7 @@ public final class SaleEventDemo extends Demo {
     }
 
     private void theOthersDoNotPay(
-            List<ClickResult> admitted, List<ClickResult> waiting, String event)
+            List<ClickResult> admitted, List<ClickResult> waiting, String sale)
             throws InterruptedException {
         step("The other %d do not pay within %d s.", FREED, window.toSeconds());
         var unpaid = admitted.subList(PAYERS, UNITS);
@@ -105,62 +105,62 @@ public final class SaleEventDemo extends Demo {
                 () ->
                         next.stream()
                                 .allMatch(
-                                        result -> now(event, result).outcome().equals("ADMITTED")));
+                                        result -> now(sale, result).outcome().equals("ADMITTED")));
         check(
                 "admitted from the waitlist",
                 FREED,
                 waiting.stream()
-                        .filter(result -> now(event, result).outcome().equals("ADMITTED"))
+                        .filter(result -> now(sale, result).outcome().equals("ADMITTED"))
                         .count());
-        var numbers = next.stream().map(result -> now(event, result).number()).toList();
+        var numbers = next.stream().map(result -> now(sale, result).number()).toList();
         check("in waitlist order", numbers.equals(numbers.stream().sorted().toList()));
-        var slowest = slowestOffer(unpaid, next, event);
+        var slowest = slowestOffer(unpaid, next, sale);
         check("each within 2 s of the timeout", slowest.compareTo(OFFER_TIME_MAX) <= 0);
         out.printf(
                 "  maximum time from expiry to next admission: %.2f s%n", slowest.toMillis() / 1e3);
     }
 
     /// The n-th returned bottle went to the n-th customer on the waitlist.
-    private Duration slowestOffer(List<ClickResult> unpaid, List<ClickResult> next, String event) {
+    private Duration slowestOffer(List<ClickResult> unpaid, List<ClickResult> next, String sale) {
         var ended = unpaid.stream().map(result -> at(order(result), "updatedAt")).sorted().toList();
         var served =
-                next.stream().map(result -> at(order(now(event, result)), "placedAt")).toList();
+                next.stream().map(result -> at(order(now(sale, result)), "placedAt")).toList();
         return IntStream.range(0, FREED)
                 .mapToObj(i -> Duration.between(ended.get(i), served.get(i)))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }
 
-    private void theNextOnTheWaitlistPay(List<ClickResult> waiting, String event)
+    private void theNextOnTheWaitlistPay(List<ClickResult> waiting, String sale)
             throws InterruptedException {
         step("The first %d on the waitlist pay.", FREED);
-        var buyers = waiting.subList(0, FREED).stream().map(result -> now(event, result)).toList();
+        var buyers = waiting.subList(0, FREED).stream().map(result -> now(sale, result)).toList();
         await("their orders are decided", () -> hasNone(buyers, "PENDING"));
         payAtOnce(buyers);
         await("their payments are settled", () -> hasNone(buyers, "PAYING"));
         check("waitlist orders paid (PREPARING)", FREED, count(buyers, "PREPARING"));
     }
 
-    private void checkTotals(String wine, String event) {
-        var totals = get("/api/events/" + event + "/statistics");
+    private void checkTotals(String wine, String sale) {
+        var totals = get("/api/sales/" + sale + "/statistics");
         check("counted: admitted", UNITS + FREED, totals.get("admitted").asLong());
         check("counted: paid", UNITS, totals.get("paid").asLong());
         check("counted: timed out", FREED, totals.get("timedOut").asLong());
 
-        var audit = get("/api/events/" + event + "/audit");
+        var audit = get("/api/sales/" + sale + "/audit");
         check("release: sold", UNITS, audit.get("sold").asLong());
         check("release: drift", 0, audit.get("drift").asLong());
         checkStock(wine, 0);
     }
 
-    private JsonNode event(String id) {
-        return get("/api/events/" + id);
+    private JsonNode sale(String id) {
+        return get("/api/sales/" + id);
     }
 
     /// The customer's entry as it is now.
-    private ClickResult now(String event, ClickResult result) {
+    private ClickResult now(String sale, ClickResult result) {
         var customer = result.customer();
-        var entry = "/api/events/" + event + "/entries/me";
+        var entry = "/api/sales/" + sale + "/entries/me";
         return ClickResult.of(customer, mall.get(entry, customer.accessToken()).expect(200));
     }
 

@@ -1,24 +1,24 @@
-import type { SaleEvent } from "../../common/api";
+import type { Sale } from "../../common/api";
 import { sumOf } from "./sumOf";
 import { text } from "../text";
 
-type State = Pick<SaleEvent, "status" | "cancellationMessage" | "missing" | "ballot"> &
-  Partial<Pick<SaleEvent, "items">>;
+type State = Pick<Sale, "status" | "cancellationMessage" | "missing" | "ballot"> &
+  Partial<Pick<Sale, "items">>;
 
-const eventLook = ({ status }: State) =>
+const saleLook = ({ status }: State) =>
   ({ SCHEDULED: "", OPEN: "success", SOLD_OUT: "warning", PAUSED: "warning", CLOSED: "ended" })[
     status
   ];
 
 /** Says how a release, a ballot or one of their wines stands. */
-export function EventState({ of: it }: { of: State }) {
+export function SaleState({ of: it }: { of: State }) {
   const stage = it.status === "CLOSED" || it.status === "PAUSED" ? undefined : it.ballot?.stage;
   const isWaiting = stage === "REVIEW" || stage === "AWAITING_BEACON";
-  const state = stage ? text.ballot.stages[stage] : text.eventStates[it.status];
+  const state = stage ? text.ballot.stages[stage] : text.saleStates[it.status];
   const missing = it.items ? sumOf(it.items, "missing") : (it.missing ?? 0);
   return (
     <>
-      <span class={`badge ${isWaiting ? "warning" : eventLook(it)}`}>
+      <span class={`badge ${isWaiting ? "warning" : saleLook(it)}`}>
         {it.cancellationMessage ? text.offer.saleCancelled : state}
       </span>{" "}
       {missing > 0 && <span class="badge danger">{text.missingShort({ units: missing })}</span>}

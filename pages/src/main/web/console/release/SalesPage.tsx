@@ -5,37 +5,37 @@ import { Rows } from "../Rows";
 import { text } from "../text";
 import { Board } from "../Board";
 import paths from "../paths.json";
-import { EventState } from "./EventState";
+import { SaleState } from "./SaleState";
 import { sumOf } from "./sumOf";
 
-export function EventsPage() {
+export function SalesPage() {
   return (
     <Board
-      title={text.areas.events}
+      title={text.areas.sales}
       action={
         <>
-          <a class="button primary" href={paths.newEvent}>
-            {text.planEvent}
+          <a class="button primary" href={paths.newSale}>
+            {text.planSale}
           </a>
-          <a class="button" href={`${paths.newEvent}?kind=ballot`}>
-            {text.ballot.planEvent}
+          <a class="button" href={`${paths.newSale}?kind=ballot`}>
+            {text.ballot.planSale}
           </a>
         </>
       }
     >
       <Rows
-        title={text.areas.events}
+        title={text.areas.sales}
 
-        path={apiPath("/api/events", { size: 25 })}
+        path={apiPath("/api/sales", { size: 25 })}
         idOf={({ id }) => id}
         columns={[
           {
             title: text.name,
-            cell: ({ id, name }) => <a href={`/console/events/${id}`}>{name}</a>,
+            cell: ({ id, name }) => <a href={`/console/sales/${id}`}>{name}</a>,
           },
           {
             title: text.state,
-            cell: (event) => <EventState of={event} />,
+            cell: (sale) => <SaleState of={sale} />,
           },
           {
             title: text.opens,
@@ -53,7 +53,7 @@ export function EventsPage() {
             isAmount: true,
           },
         ]}
-        none={text.noEvents}
+        none={text.noSales}
         isPaged
       />
     </Board>

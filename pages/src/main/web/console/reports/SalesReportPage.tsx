@@ -23,13 +23,13 @@ type Report = Api["SalesReport"];
 const words = text.report;
 
 /** What was sold in a period, or what one release or allocation has earned since it began. */
-export function SalesPage() {
+export function SalesReportPage() {
   const [query, change] = useQuery();
-  const [eventId, from, until] = ["eventId", "from", "until"].map((name) => query.get(name));
+  const [saleId, from, until] = ["saleId", "from", "until"].map((name) => query.get(name));
   const days = from && until ? { from, until } : last30Days();
-  const path = apiPath("/api/reports/sales", eventId ? { eventId } : days);
+  const path = apiPath("/api/reports/sales", saleId ? { saleId } : days);
   // The key keeps the figures of the previous period from being shown while the next ones load.
-  return <Sales key={path} path={path} days={eventId ? undefined : days} choose={change} />;
+  return <Sales key={path} path={path} days={saleId ? undefined : days} choose={change} />;
 }
 
 type Props = {
@@ -45,10 +45,10 @@ function Sales({ path, days, choose }: Props) {
   const isEmpty = report?.counts.customers === 0;
   return (
     <Board
-      title={report?.sale ? words.titleOf({ sale: report.sale.name }) : text.areas.sales}
+      title={report?.sale ? words.titleOf({ sale: report.sale.name }) : text.areas.salesReport}
       aside={
         <>
-          {!days && <a href={paths.sales}>{words.allSales}</a>}
+          {!days && <a href={paths.salesReport}>{words.allSales}</a>}
           {report && (
             <button
               class="button"
@@ -130,7 +130,7 @@ function Details({ of: report }: { of: Report }) {
           subject={words.release}
           count={counts.sales}
           rows={sales.map(({ sale, figures }) => ({
-            name: <a href={`${paths.sales}?eventId=${sale.eventId}`}>{sale.name}</a>,
+            name: <a href={`${paths.salesReport}?saleId=${sale.saleId}`}>{sale.name}</a>,
             figures,
           }))}
           rest={[{ name: words.outsideSales, figures: report.outsideSales }]}

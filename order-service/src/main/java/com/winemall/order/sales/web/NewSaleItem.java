@@ -4,7 +4,6 @@ import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.core.sale.Tier;
 import com.winemall.starter.web.ProblemException;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -24,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param perCustomer the purchase limit per customer, in units; defaults to the sale's limit
 /// @param tiers the wine's limits, one element per sale tier; defaults to the limits of the sale's
 ///   tiers
-@Schema(name = "NewEventItem")
-record ItemForm(
+record NewSaleItem(
         @NotNull UUID productId,
         @NotNull @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
         @Nullable @Min(1) @Max(NewSale.PRICE_MAX) Long price,
@@ -37,7 +35,7 @@ record ItemForm(
         var own = new ArrayList<>(offer.tiers());
         if (tiers != null) {
             if (tiers.size() != own.size()) {
-                throw ProblemException.invalid("items", "must have as many tiers as the event");
+                throw ProblemException.invalid("items", "must have as many tiers as the sale");
             }
             for (int i = 0; i < own.size(); i++) {
                 own.set(i, tiers.get(i).in(own.get(i)));
