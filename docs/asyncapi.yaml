@@ -24,8 +24,8 @@ channels:
         $ref: "#/components/messages/PaymentExtended"
       PaymentPageOpened:
         $ref: "#/components/messages/PaymentPageOpened"
-      WayToPayChosen:
-        $ref: "#/components/messages/WayToPayChosen"
+      PaymentMethodChosen:
+        $ref: "#/components/messages/PaymentMethodChosen"
       PaymentRequestRevised:
         $ref: "#/components/messages/PaymentRequestRevised"
       OrderUpdated:
@@ -973,24 +973,24 @@ components:
             version: 3
             openedAt: "2026-01-02T03:04:05.006007Z"
             paymentDueAt: "2026-01-02T03:30:00Z"
-    WayToPayChosen:
-      name: WayToPayChosen
+    PaymentMethodChosen:
+      name: PaymentMethodChosen
       description: "The customer will pay at pick-up or by transfer, and the stock is held until the deadline. It is sent again if the customer changes the payment method."
       headers:
         type: object
         properties:
           ce_type:
-            const: WayToPayChosen
+            const: PaymentMethodChosen
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: WayToPayChosen
+        title: PaymentMethodChosen
         type: object
         required:
           - orderId
           - version
           - customerId
-          - way
+          - method
           - amount
           - paymentDueAt
           - chosenAt
@@ -1003,8 +1003,8 @@ components:
             format: int64
           customerId:
             $ref: "#/components/schemas/CustomerId"
-          way:
-            $ref: "#/components/schemas/WayToPay"
+          method:
+            $ref: "#/components/schemas/PaymentMethod"
           amount:
             type: integer
             format: int64
@@ -1042,7 +1042,7 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 4
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            way: AT_PICKUP
+            method: AT_PICKUP
             amount: 939000
             paymentDueAt: "2026-01-02T03:04:05.006007Z"
             code: "123456"
@@ -1069,7 +1069,7 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 4
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            way: TRANSFER
+            method: TRANSFER
             amount: 939000
             paymentDueAt: "2026-01-02T03:04:05.006007Z"
             chosenAt: "2026-01-02T03:04:05.006007Z"
@@ -1091,7 +1091,7 @@ components:
           - orderId
           - version
           - customerId
-          - way
+          - method
           - amount
           - revisedAt
         properties:
@@ -1102,8 +1102,8 @@ components:
             format: int64
           customerId:
             $ref: "#/components/schemas/CustomerId"
-          way:
-            $ref: "#/components/schemas/WayToPay"
+          method:
+            $ref: "#/components/schemas/PaymentMethod"
           amount:
             type: integer
             format: int64
@@ -1136,7 +1136,7 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 5
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            way: TRANSFER
+            method: TRANSFER
             amount: 942000
             paymentDueAt: "2026-01-02T03:04:05.006007Z"
             newAccount:
@@ -1149,7 +1149,7 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 9
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            way: AT_PICKUP
+            method: AT_PICKUP
             amount: 39000
             code: "123456"
             revisedAt: "2026-01-02T03:04:05.006007Z"
@@ -7924,8 +7924,8 @@ components:
         holder:
           type: string
       description: "The merchant's bank account, as shown to customers."
-    WayToPay:
-      title: WayToPay
+    PaymentMethod:
+      title: PaymentMethod
       type: string
       enum:
         - PROVIDER

@@ -1863,7 +1863,7 @@ paths:
         Returns the pick-up stores, and the payment methods and payment windows for catalogue orders. No order or account is required. Anonymous callers get the methods offered to all customers; logged-in customers also get those offered to their groups.
 
         **Roles:** none; no authentication is required.
-      operationId: orderWaysCheckoutOptions
+      operationId: orderPaymentMethodsCheckoutOptions
       responses:
         "200":
           content:
@@ -1878,7 +1878,7 @@ paths:
       - token: []
       summary: Retrieve checkout options
       tags:
-      - OrderWays
+      - OrderPaymentMethods
   /api/closure:
     delete:
       description: |-
@@ -3532,7 +3532,7 @@ paths:
           - SURPLUS
       - description: The payment method to filter by.
         in: query
-        name: way
+        name: method
         required: false
         schema:
           type:
@@ -3842,7 +3842,7 @@ paths:
         - `tiers` open in sequence. Each targets a grade or group, and the last is open to all customers. A tier whose group does not exist admits no one. A tier can sell `quantity` units before the next opens.
         - `paymentWindow` applies to waitlist and allocation request orders. It is an ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00.
         - `story` has the same format as in `PUT /api/sales/{id}/story`.
-        - `waysToPay` restricts the shop's payment methods, unless that would leave a customer with none.
+        - `paymentMethods` restricts the shop's payment methods, unless that would leave a customer with none.
         - `safeguards` protect against bots. `lotteryWindow` ranges from `PT1S` (the default) to `PT10M`. `confirmedBefore` admits accounts whose email address was confirmed or imported before that time. `boughtBefore: true` admits customers who paid for an order before the sale was created, unless that money was returned in full. If both are set, either is sufficient. `reviewed: true` puts related orders on a `REVIEW` hold.
 
         **Multiple wines.** Any sale accepts 1 to 12 `items` instead of `productId`, `quantity` and `price`. They share its name, schedule, tiers, safeguards and payment methods. An item's `tiers` has one element per sale tier, and omitted limits default to the sale's. `minimumBottles` (up to 999) is the minimum order size. A wine with insufficient stock does not block the others, and joins when its stock arrives.
@@ -3994,7 +3994,7 @@ paths:
       - 404 SALE_NOT_FOUND
     patch:
       description: |-
-        All fields can be updated until 5 s before the start, or before the lottery opens if its window is longer than the default. After that, only `endsAt`, `paymentWindow`, `waysToPay` and `quantity` can change. Added units go to the waitlist first, and removed units return to stock. Send `null` to clear `price`, `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `waysToPay`. `ballot` is replaced as a whole.
+        All fields can be updated until 5 s before the start, or before the lottery opens if its window is longer than the default. After that, only `endsAt`, `paymentWindow`, `paymentMethods` and `quantity` can change. Added units go to the waitlist first, and removed units return to stock. Send `null` to clear `price`, `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `paymentMethods`. `ballot` is replaced as a whole.
 
         - `WRONG_STATUS`: includes `saleStatus`.
         - `NOT_ENOUGH_STOCK`: `available` is the maximum quantity. Increasing `quantity` can also time out with 503 after 2 s; retry the request.
@@ -8120,7 +8120,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 402 `PAYMENT_ACTION_REQUIRED`, `PAYMENT_DECLINED`; 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `WAY_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 402 `PAYMENT_ACTION_REQUIRED`, `PAYMENT_DECLINED`; 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentPay
       parameters:
       - description: The order ID.
@@ -8193,7 +8193,7 @@ paths:
       - 409 NOT_PAYABLE
       - 409 PAYMENTS_NOT_SET_UP
       - 409 TOTAL_ROSE
-      - 409 WAY_NOT_OFFERED
+      - 409 PAYMENT_METHOD_NOT_OFFERED
       - 410 PAYMENT_WINDOW_CLOSED
       - 503 PAYMENT_UNAVAILABLE
       - 503 SELLING_STOPPED
@@ -8246,7 +8246,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `WAY_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentStart
       parameters:
       - description: The order ID.
@@ -8282,7 +8282,7 @@ paths:
       - 409 NOT_PAYABLE
       - 409 PAYMENTS_NOT_SET_UP
       - 409 TOTAL_ROSE
-      - 409 WAY_NOT_OFFERED
+      - 409 PAYMENT_METHOD_NOT_OFFERED
       - 410 PAYMENT_WINDOW_CLOSED
       - 503 PAYMENT_UNAVAILABLE
       - 503 SELLING_STOPPED
@@ -8876,16 +8876,16 @@ paths:
       - OrderDiagnostics
       x-roles:
       - ADMIN
-  /api/orders/{id}/way-to-pay:
+  /api/orders/{id}/payment-method:
     put:
       description: |-
-        The order's customer or `SUPPORT` selects `AT_PICKUP` or `TRANSFER`, and the order stays `NOTPAYED`. With `AT_PICKUP`, the customer gets a `pickupCode` and the order cannot be shipped. Group restrictions and limits do not apply to `SUPPORT`. After five selections, fails with `WAY_NOT_OFFERED`.
+        The order's customer or `SUPPORT` selects `AT_PICKUP` or `TRANSFER`, and the order stays `NOTPAYED`. With `AT_PICKUP`, the customer gets a `pickupCode` and the order cannot be shipped. Group restrictions and limits do not apply to `SUPPORT`. After five selections, fails with `PAYMENT_METHOD_NOT_OFFERED`.
 
         Only the first selection moves `paymentDueAt`, and later extension requests are rejected. Returns 503 until the stock reservation has been extended. The first selection requires a confirmed email address; otherwise the customer gets `EMAIL_NOT_CONFIRMED` and `SUPPORT` gets `CUSTOMER_NOT_CONFIRMED`.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `WAY_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: directPaymentChoose
       parameters:
       - description: The order ID.
@@ -8899,7 +8899,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/WayChoice"
+              $ref: "#/components/schemas/PaymentMethodChoice"
         required: true
       responses:
         "200":
@@ -8927,7 +8927,7 @@ paths:
       - 409 SHOP_CLOSED
       - 409 TOTAL_ROSE
       - 409 UNPAID_LIMIT_REACHED
-      - 409 WAY_NOT_OFFERED
+      - 409 PAYMENT_METHOD_NOT_OFFERED
       - 410 PAYMENT_WINDOW_CLOSED
       - 503 PAYMENT_UNAVAILABLE
       - 503 SELLING_STOPPED
@@ -8936,17 +8936,17 @@ paths:
       - CELLAR
       - SUPPORT
       - ADMIN
-  /api/orders/{id}/ways-to-pay:
+  /api/orders/{id}/payment-methods:
     get:
       description: |-
-        Returns the methods that the shop and the order's sale offer to the customer, with their payment windows. Using any other method fails with `WAY_NOT_OFFERED` and the allowed `ways`.
+        Returns the methods that the shop and the order's sale offer to the customer, with their payment windows. Using any other method fails with `PAYMENT_METHOD_NOT_OFFERED` and the allowed `methods`.
 
         If bank transfer is offered or selected, the response includes the `account` and the `reference` to quote: an ISO 11649 creditor reference, or the order number for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode` is an EPC QR code for the outstanding balance. Fetch it again whenever the order changes.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
-      operationId: orderWaysList
+      operationId: orderPaymentMethodsList
       parameters:
       - description: The order ID.
         in: path
@@ -8960,13 +8960,13 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/OrderWays"
+                $ref: "#/components/schemas/OrderPaymentMethods"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       summary: List an order's payment methods
       tags:
-      - OrderWays
+      - OrderPaymentMethods
       x-problem-codes:
       - 404 ORDER_NOT_FOUND
       x-roles:
@@ -13792,11 +13792,11 @@ paths:
   /api/settings/pickup:
     put:
       description: |-
-        If a store's address changes, customers with pending pick-ups there are emailed. A store with open orders cannot be removed; removed stores remain in `removedStores`. Disabling pick-up fails with `NO_WAY_TO_PAY` if no payment method would remain that works for all customers. Send the complete section as `value`, and the `version` you last read as `basedOn`.
+        If a store's address changes, customers with pending pick-ups there are emailed. A store with open orders cannot be removed; removed stores remain in `removedStores`. Disabling pick-up fails with `NO_PAYMENT_METHOD` if no payment method would remain that works for all customers. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 409 `NO_WAY_TO_PAY`, `SETTINGS_CHANGED`, `STORE_IN_USE`.
+        **Problem codes:** 409 `NO_PAYMENT_METHOD`, `SETTINGS_CHANGED`, `STORE_IN_USE`.
       operationId: settingsSavePickup
       requestBody:
         content:
@@ -13817,7 +13817,7 @@ paths:
       tags:
       - Settings
       x-problem-codes:
-      - 409 NO_WAY_TO_PAY
+      - 409 NO_PAYMENT_METHOD
       - 409 SETTINGS_CHANGED
       - 409 STORE_IN_USE
       x-roles:
@@ -14011,20 +14011,20 @@ paths:
       - 409 SETTINGS_CHANGED
       x-roles:
       - ADMIN
-  /api/settings/ways-to-pay:
+  /api/settings/payment-methods:
     put:
       description: |-
         At least one method must have no `groupIds`, and one must work for all customers. Payment windows range from `PT1M` to `P14D`. `TRANSFER` requires a bank account; omit `account` to keep the current one. A `number` starting with two letters and two digits must be a valid IBAN. Changing the account requires step-up authentication: a login within the last five minutes. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 409 `NO_WAY_TO_PAY`, `SETTINGS_CHANGED`.
-      operationId: settingsSaveWaysToPay
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 409 `NO_PAYMENT_METHOD`, `SETTINGS_CHANGED`.
+      operationId: settingsSavePaymentMethods
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/EditWaysToPayForm"
+              $ref: "#/components/schemas/EditPaymentMethodsForm"
         required: true
       responses:
         "200":
@@ -14040,7 +14040,7 @@ paths:
       - Settings
       x-problem-codes:
       - 401 INSUFFICIENT_USER_AUTHENTICATION
-      - 409 NO_WAY_TO_PAY
+      - 409 NO_PAYMENT_METHOD
       - 409 SETTINGS_CHANGED
       x-roles:
       - ADMIN
@@ -17101,11 +17101,11 @@ components:
         totals:
           $ref: "#/components/schemas/AllocationTotals"
           description: The unit totals; absent in list responses.
-        waysToPay:
+        paymentMethods:
           type: array
           description: The accepted payment methods; defaults to the shop's methods.
           items:
-            $ref: "#/components/schemas/OfferedWay"
+            $ref: "#/components/schemas/OfferedMethod"
       required:
       - endsAt
       - id
@@ -18492,7 +18492,7 @@ components:
             - PRIVACY
             - NOTICES
             - AGE_CHECK
-            - WAYS_TO_PAY
+            - PAYMENT_METHODS
             - TRIAL_ORDER
         invoicing:
           type: string
@@ -18545,14 +18545,14 @@ components:
           description: The stores that accept pick-up orders.
           items:
             $ref: "#/components/schemas/Store"
-        ways:
+        methods:
           type: array
           description: The payment methods available to the caller.
           items:
-            $ref: "#/components/schemas/OrderWay"
+            $ref: "#/components/schemas/OrderPaymentMethod"
       required:
       - stores
-      - ways
+      - methods
     Choice:
       type: object
       description: A facet value. The filter accepts its name in any language; vintages
@@ -19805,7 +19805,7 @@ components:
           format: int64
           description: "The overpayment that staff must repay, in minor units of the\
             \ shop's currency."
-        way:
+        method:
           type: string
           description: The offline payment method.
           enum:
@@ -19816,7 +19816,7 @@ components:
       - missing
       - received
       - surplus
-      - way
+      - method
     DirectoryEntry:
       type: object
       description: A customer directory entry.
@@ -20292,7 +20292,7 @@ components:
       required:
       - basedOn
       - value
-    EditWaysToPayForm:
+    EditPaymentMethodsForm:
       type: object
       description: "An update to one settings section, with optimistic locking."
       properties:
@@ -20302,7 +20302,7 @@ components:
           description: The settings version that the client last read.
           minimum: 0
         value:
-          $ref: "#/components/schemas/WaysToPayForm"
+          $ref: "#/components/schemas/PaymentMethodsForm"
           description: The complete new contents of the section.
       required:
       - basedOn
@@ -20529,14 +20529,14 @@ components:
           type: boolean
           description: Whether customers can join a waitlist once the release sells
             out.
-        waysToPay:
+        paymentMethods:
           type:
           - array
           - "null"
           description: The accepted payment methods; null resets them to the shop's
             methods.
           items:
-            $ref: "#/components/schemas/WayForm"
+            $ref: "#/components/schemas/PaymentMethodForm"
           x-nullable: true
     SaleItem:
       type: object
@@ -20742,12 +20742,12 @@ components:
           type: boolean
           description: Whether customers can join a waitlist once the release sells
             out.
-        waysToPay:
+        paymentMethods:
           type: array
           description: The accepted payment methods; defaults to all of the shop's
             methods.
           items:
-            $ref: "#/components/schemas/OfferedWay"
+            $ref: "#/components/schemas/OfferedMethod"
       required:
       - endsAt
       - id
@@ -23717,11 +23717,11 @@ components:
           type: boolean
           description: Whether customers can join a waitlist once the release sells
             out; defaults to false.
-        waysToPay:
+        paymentMethods:
           type: array
           description: The accepted payment methods; defaults to the shop's methods.
           items:
-            $ref: "#/components/schemas/WayForm"
+            $ref: "#/components/schemas/PaymentMethodForm"
           x-nullable: true
       required:
       - endsAt
@@ -24712,7 +24712,7 @@ components:
       - declined
       - quantity
       - removed
-    OfferedWay:
+    OfferedMethod:
       type: object
       description: A payment method enabled for the shop or a sale.
       properties:
@@ -24723,7 +24723,7 @@ components:
           items:
             type: string
             format: uuid
-        way:
+        method:
           type: string
           description: The payment method.
           enum:
@@ -24732,7 +24732,7 @@ components:
           - TRANSFER
       required:
       - groupIds
-      - way
+      - method
     Open:
       type: object
       description: The open sagas in one state.
@@ -25021,11 +25021,11 @@ components:
       - subtotal
       - total
       - updatedAt
-    OrderWay:
+    OrderPaymentMethod:
       type: object
       description: An available payment method.
       properties:
-        way:
+        method:
           type: string
           description: "The payment method: online (`PROVIDER`), at pick-up, or by\
             \ bank transfer."
@@ -25039,8 +25039,8 @@ components:
           description: "The method's payment window, as an ISO 8601 duration; absent\
             \ if the order's deadline is unchanged."
       required:
-      - way
-    OrderWays:
+      - method
+    OrderPaymentMethods:
       type: object
       description: An order's payment methods and bank transfer instructions.
       properties:
@@ -25056,13 +25056,13 @@ components:
           type: string
           description: The payment reference to quote; present if bank transfer is
             offered or selected.
-        ways:
+        methods:
           type: array
           description: The available payment methods.
           items:
-            $ref: "#/components/schemas/OrderWay"
+            $ref: "#/components/schemas/OrderPaymentMethod"
       required:
-      - ways
+      - methods
     OrderWebhook:
       type: object
       description: The request body of a webhook.
@@ -28834,11 +28834,11 @@ components:
           type: string
           format: date
           description: The last day of the period; absent whenever `from` is.
-        ways:
+        methods:
           type: array
           description: "The sales by payment method, for methods with transactions."
           items:
-            $ref: "#/components/schemas/WaySales"
+            $ref: "#/components/schemas/PaymentMethodSales"
         wines:
           type: array
           description: The sales by wine.
@@ -28853,7 +28853,7 @@ components:
       - outsideSales
       - sales
       - total
-      - ways
+      - methods
       - wines
     Score:
       type: object
@@ -28967,7 +28967,7 @@ components:
           - LIMITS
           - AGE
           - LANGUAGES
-          - WAYS_TO_PAY
+          - PAYMENT_METHODS
         version:
           type: integer
           format: int64
@@ -29221,8 +29221,8 @@ components:
           format: int64
           description: "The version, which increases with each saved change; 0 for\
             \ the initial settings."
-        waysToPay:
-          $ref: "#/components/schemas/WaysToPay"
+        paymentMethods:
+          $ref: "#/components/schemas/PaymentMethods"
           description: The payment method settings.
       required:
       - age
@@ -29241,7 +29241,7 @@ components:
       - timesToPay
       - vat
       - version
-      - waysToPay
+      - paymentMethods
     ShopView:
       type: object
       description: "The shop's public business details, branding and selling terms."
@@ -29347,7 +29347,7 @@ components:
         trial:
           type: boolean
           description: "Whether the shop is in trial mode, in which no order is shipped."
-        waysToPay:
+        paymentMethods:
           type: array
           description: The enabled payment methods; fewer may apply to a given customer
             or sale.
@@ -31100,7 +31100,7 @@ components:
       required:
       - productId
       - quantity
-    WayChoice:
+    PaymentMethodChoice:
       type: object
       description: A request to pay an order at pick-up or by bank transfer.
       properties:
@@ -31124,7 +31124,7 @@ components:
             \ an order created without a checkout."
           maxLength: 40
           minLength: 1
-        way:
+        method:
           type: string
           description: "The offline payment method: `AT_PICKUP` or `TRANSFER`."
           enum:
@@ -31132,8 +31132,8 @@ components:
           - AT_PICKUP
           - TRANSFER
       required:
-      - way
-    WayForm:
+      - method
+    PaymentMethodForm:
       type: object
       description: A payment method to offer in the shop or in a sale.
       properties:
@@ -31147,7 +31147,7 @@ components:
           maxItems: 50
           minItems: 0
           x-nullable: true
-        way:
+        method:
           type: string
           description: "The payment method: online (`PROVIDER`), at pick-up, or by\
             \ bank transfer."
@@ -31156,15 +31156,15 @@ components:
           - AT_PICKUP
           - TRANSFER
       required:
-      - way
-    WaySales:
+      - method
+    PaymentMethodSales:
       type: object
       description: The sales for one payment method.
       properties:
         figures:
           $ref: "#/components/schemas/SalesFigures"
           description: The sales totals.
-        way:
+        method:
           type: string
           description: "The payment method: online (`PROVIDER`), at pick-up, or by\
             \ bank transfer."
@@ -31174,8 +31174,8 @@ components:
           - TRANSFER
       required:
       - figures
-      - way
-    WaysToPay:
+      - method
+    PaymentMethods:
       type: object
       description: The payment method settings.
       properties:
@@ -31192,7 +31192,7 @@ components:
           type: array
           description: The enabled payment methods.
           items:
-            $ref: "#/components/schemas/OfferedWay"
+            $ref: "#/components/schemas/OfferedMethod"
         transferWithin:
           type: string
           format: duration
@@ -31202,7 +31202,7 @@ components:
       - atPickupWithin
       - offered
       - transferWithin
-    WaysToPayForm:
+    PaymentMethodsForm:
       type: object
       description: The payment method settings to save.
       properties:
@@ -31220,7 +31220,7 @@ components:
           type: array
           description: The payment methods to offer.
           items:
-            $ref: "#/components/schemas/WayForm"
+            $ref: "#/components/schemas/PaymentMethodForm"
           maxItems: 2147483647
           minItems: 1
         transferWithin:
@@ -32237,7 +32237,7 @@ x-tagGroups:
 - name: Payments
   tags:
   - Payment
-  - OrderWays
+  - OrderPaymentMethods
   - DirectPayment
   - PaymentExtension
   - MoneyEntry

@@ -140,7 +140,7 @@ const white = { productId: "white", price: 500, perCustomer: 1 };
 test.each([
   [{ paymentWindow: "PT5S" }, "OTHER_TERMS"],
   [{ endsAt: "2024-01-02T00:00:00Z" }, "OTHER_TERMS"],
-  [{ waysToPay: [{ way: "TRANSFER", groupIds: ["friends"] }] }, "OTHER_TERMS"],
+  [{ paymentMethods: [{ method: "TRANSFER", groupIds: ["friends"] }] }, "OTHER_TERMS"],
   [{ minimumBottles: 6 }, "OTHER_TERMS"],
   [{ items: [{ ...red, price: 901 }, white] }, "OTHER_TERMS"],
   [{ items: [{ ...red, perCustomer: 3 }, white] }, "OTHER_TERMS"],

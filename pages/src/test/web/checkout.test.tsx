@@ -63,7 +63,7 @@ beforeEach(() => {
   responses.clear();
   responses
     .set("/api/stores", stores)
-    .set("/api/checkout", { stores, ways: [{ way: "PROVIDER" }] })
+    .set("/api/checkout", { stores, methods: [{ method: "PROVIDER" }] })
     .set("/api/fulfilment", { pickup: true, delivery: true, deliveryCost: 3_000, deliveryDays: 2 })
     .set("/api/addresses/rules", {
       countries: ["KR"],
@@ -172,7 +172,7 @@ test.each([
   [{ status: "STOCK_OUT" }, 3, "Order and pay"],
   [{ status: "TIMEOUT" }, 3, "Order and pay"],
   [{ status: "PREPARING" }, 1, "Order and pay"],
-  [{ directPayment: { way: "TRANSFER" } }, 1, "Order and pay"],
+  [{ directPayment: { method: "TRANSFER" } }, 1, "Order and pay"],
 ])(
   "an order of two bottles with %o leaves %i of three in the basket",
   async (outcome, quantity, button) => {

@@ -7,13 +7,13 @@ import { SaleMethodFields } from "../../main/web/console/settings/PaymentMethodF
 vi.mock("../../main/web/common/useLoaded", () => ({
   useLoaded: (path: string) => ({
     data:
-      path === "/api/shop" ? { waysToPay: ["PROVIDER", "TRANSFER"] } : [{ id: "1", name: "Club" }],
+      path === "/api/shop" ? { paymentMethods: ["PROVIDER", "TRANSFER"] } : [{ id: "1", name: "Club" }],
   }),
 }));
 
-test("a sale can limit a way to a group, but has to keep one for all customers", async () => {
+test("a sale can limit a method to a group, but has to keep one for all customers", async () => {
   const form = document.body.appendChild(document.createElement("form"));
-  const onChoose = vi.fn<(ways: unknown) => void>();
+  const onChoose = vi.fn<(methods: unknown) => void>();
   render(<SaleMethodFields onChoose={onChoose} />, form);
   const tick = (label: string) =>
     act(() =>
@@ -27,8 +27,8 @@ test("a sale can limit a way to a group, but has to keep one for all customers",
   await tick("Use shop default");
   await tick("Club");
   expect(onChoose).toHaveBeenLastCalledWith([
-    { way: "PROVIDER", groupIds: [] },
-    { way: "TRANSFER", groupIds: ["1"] },
+    { method: "PROVIDER", groupIds: [] },
+    { method: "TRANSFER", groupIds: ["1"] },
   ]);
   expect(form.checkValidity()).toBe(true);
 

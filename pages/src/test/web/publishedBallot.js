@@ -138,8 +138,8 @@ export function publish({
     units,
     ...more,
   }));
-  const waysToPay = [{ way: "TRANSFER", groupIds: [] }];
-  const promised = { status: "OPEN", paymentWindow: "PT1H", waysToPay, endsAt: END };
+  const paymentMethods = [{ method: "TRANSFER", groupIds: [] }];
+  const promised = { status: "OPEN", paymentWindow: "PT1H", paymentMethods, endsAt: END };
   return {
     sale: { id: pool, lotteryHash, items, ballot, ...promised, ...shown },
     list,

@@ -31,7 +31,7 @@ export type Shipment = Api["Shipment"];
 export type FulfilmentTypes = Api["Offered"];
 export type Store = Api["Store"];
 
-export type PaymentMethod = Api["OrderWays"]["ways"][number]["way"];
+export type PaymentMethod = Api["OrderPaymentMethods"]["methods"][number]["method"];
 export type PaymentSession = Api["PaymentSession"];
 export type Refund = Api["RefundView"];
 export type RefundState = Refund["state"];

@@ -40,7 +40,7 @@ export const hasWineList = (sale: Sale) => itemsOf(sale).length > 1 || !!sale.ba
 export const summaryOf = (sale: Sale) =>
   messages.release.summary({
     count: itemsOf(sale).length,
-    way: sale.ballot ? "ballot" : isDrawn(sale) ? "draw" : "first",
+    kind: sale.ballot ? "ballot" : isDrawn(sale) ? "draw" : "first",
   });
 
 /** Returns the sale with the numbers and the status of one of its wines. */

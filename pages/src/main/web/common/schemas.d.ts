@@ -135,7 +135,7 @@ export interface paths {
         get: operations["fulfilmentCarriers"];
     };
     "/api/checkout": {
-        get: operations["orderWaysCheckoutOptions"];
+        get: operations["orderPaymentMethodsCheckoutOptions"];
     };
     "/api/closure": {
         get: operations["closureFind"];
@@ -534,11 +534,11 @@ export interface paths {
     "/api/orders/{id}/trace": {
         get: operations["orderDiagnosticsTrace"];
     };
-    "/api/orders/{id}/way-to-pay": {
+    "/api/orders/{id}/payment-method": {
         put: operations["directPaymentChoose"];
     };
-    "/api/orders/{id}/ways-to-pay": {
-        get: operations["orderWaysList"];
+    "/api/orders/{id}/payment-methods": {
+        get: operations["orderPaymentMethodsList"];
     };
     "/api/orders/{id}/withdrawals": {
         get: operations["withdrawalOfOrder"];
@@ -851,8 +851,8 @@ export interface paths {
     "/api/settings/vat": {
         put: operations["settingsSaveVat"];
     };
-    "/api/settings/ways-to-pay": {
-        put: operations["settingsSaveWaysToPay"];
+    "/api/settings/payment-methods": {
+        put: operations["settingsSavePaymentMethods"];
     };
     "/api/shipments/imports": {
         post: operations["shipmentImportImportFile"];
@@ -1202,7 +1202,7 @@ export interface components {
             startsAt: string;
             status: "ALLOTTING" | "SHORT" | "SCHEDULED" | "OPEN" | "GRANTING" | "KEPT" | "RETURNING" | "CLOSED";
             totals?: components["schemas"]["AllocationTotals"];
-            waysToPay?: components["schemas"]["OfferedWay"][];
+            paymentMethods?: components["schemas"]["OfferedMethod"][];
         };
         AnnouncementDraft: {
             saleId?: string;
@@ -1494,7 +1494,7 @@ export interface components {
             row: number;
         };
         Checklist: {
-            gaps: ("SELLER" | "SHOP_NAME" | "REGION" | "WITHDRAWAL_DAYS" | "FULFILMENT" | "TERMS" | "PRIVACY" | "NOTICES" | "AGE_CHECK" | "WAYS_TO_PAY" | "TRIAL_ORDER")[];
+            gaps: ("SELLER" | "SHOP_NAME" | "REGION" | "WITHDRAWAL_DAYS" | "FULFILMENT" | "TERMS" | "PRIVACY" | "NOTICES" | "AGE_CHECK" | "PAYMENT_METHODS" | "TRIAL_ORDER")[];
             invoicing: "UNDECIDED" | "OFF" | "SIREN_MISSING" | "ON";
             missingNotices: ("LEGAL_GUARANTEE" | "SALE_TO_MINORS" | "HEALTH_WARNING")[];
             missingParticulars: string[];
@@ -1504,7 +1504,7 @@ export interface components {
         };
         CheckoutOptions: {
             stores: components["schemas"]["Store"][];
-            ways: components["schemas"]["OrderWay"][];
+            methods: components["schemas"]["OrderPaymentMethod"][];
         };
         Choice: {
             en: string;
@@ -1802,7 +1802,7 @@ export interface components {
             reinstatedAs?: string;
             reinstates?: string;
             surplus: number;
-            way: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
         };
         DirectoryEntry: {
             consenting: boolean;
@@ -1921,9 +1921,9 @@ export interface components {
             basedOn: number;
             value: components["schemas"]["VatForm"];
         };
-        EditWaysToPayForm: {
+        EditPaymentMethodsForm: {
             basedOn: number;
-            value: components["schemas"]["WaysToPayForm"];
+            value: components["schemas"]["PaymentMethodsForm"];
         };
         EndLogin: {
             password?: string;
@@ -1974,7 +1974,7 @@ export interface components {
             startsAt?: string;
             tiers?: components["schemas"]["Tier"][] | null;
             waitingLine?: boolean;
-            waysToPay?: components["schemas"]["WayForm"][] | null;
+            paymentMethods?: components["schemas"]["PaymentMethodForm"][] | null;
         };
         SaleItem: {
             cancellationMessage?: string;
@@ -2021,7 +2021,7 @@ export interface components {
             unpaid?: number;
             waiting: number;
             waitingLine: boolean;
-            waysToPay?: components["schemas"]["OfferedWay"][];
+            paymentMethods?: components["schemas"]["OfferedMethod"][];
         };
         ExampleRow: {
             changes: components["schemas"]["ChangedCell"][];
@@ -2687,7 +2687,7 @@ export interface components {
             story?: components["schemas"]["StoryForm"];
             tiers?: components["schemas"]["Tier"][];
             waitingLine?: boolean;
-            waysToPay?: components["schemas"]["WayForm"][];
+            paymentMethods?: components["schemas"]["PaymentMethodForm"][];
         };
         NewSaleItem: {
             perCustomer?: number;
@@ -2885,9 +2885,9 @@ export interface components {
             quantity: number;
             removed: boolean;
         };
-        OfferedWay: {
+        OfferedMethod: {
             groupIds: string[];
-            way: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
         };
         Open: {
             sagas: number;
@@ -2950,15 +2950,15 @@ export interface components {
             total: number;
             updatedAt: string;
         };
-        OrderWay: {
-            way: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+        OrderPaymentMethod: {
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
             within?: string;
         };
-        OrderWays: {
+        OrderPaymentMethods: {
             account?: components["schemas"]["BankAccount"];
             qrCode?: components["schemas"]["PaymentQrCode"];
             reference?: string;
-            ways: components["schemas"]["OrderWay"][];
+            methods: components["schemas"]["OrderPaymentMethod"][];
         };
         OrderWebhook: {
             data: components["schemas"]["AboutOrder"];
@@ -3814,7 +3814,7 @@ export interface components {
             sales: components["schemas"]["SaleEarnings"][];
             total: components["schemas"]["SalesFigures"];
             until?: string;
-            ways: components["schemas"]["WaySales"][];
+            methods: components["schemas"]["PaymentMethodSales"][];
             wines: components["schemas"]["WineSales"][];
         };
         Score: {
@@ -3843,7 +3843,7 @@ export interface components {
             };
             changedBy: string;
             changedByName: string;
-            section: "OPENING" | "LOOK" | "MERCHANT" | "REGION" | "TERMS" | "PRIVACY" | "NOTICES" | "CONTENT" | "DELIVERY" | "PICKUP" | "VAT" | "INVOICES" | "TIMES_TO_PAY" | "LIMITS" | "AGE" | "LANGUAGES" | "WAYS_TO_PAY";
+            section: "OPENING" | "LOOK" | "MERCHANT" | "REGION" | "TERMS" | "PRIVACY" | "NOTICES" | "CONTENT" | "DELIVERY" | "PICKUP" | "VAT" | "INVOICES" | "TIMES_TO_PAY" | "LIMITS" | "AGE" | "LANGUAGES" | "PAYMENT_METHODS";
             version: number;
         };
         SettingsView: {
@@ -3907,7 +3907,7 @@ export interface components {
             timesToPay: components["schemas"]["TimesToPay"];
             vat: components["schemas"]["Vat"];
             version: number;
-            waysToPay: components["schemas"]["WaysToPay"];
+            paymentMethods: components["schemas"]["PaymentMethods"];
         };
         ShopView: {
             accent?: string;
@@ -3939,7 +3939,7 @@ export interface components {
             shopName: string;
             terms: string;
             trial: boolean;
-            waysToPay?: ("PROVIDER" | "AT_PICKUP" | "TRANSFER")[];
+            paymentMethods?: ("PROVIDER" | "AT_PICKUP" | "TRANSFER")[];
             withdrawalDays: number;
             zone: string;
         };
@@ -4313,31 +4313,31 @@ export interface components {
             productId: string;
             quantity: number;
         };
-        WayChoice: {
+        PaymentMethodChoice: {
             confirmedAge?: number;
             fulfilment?: components["schemas"]["NewFulfilment"];
             shownTotal?: number;
             termsVersion?: string;
-            way: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
         };
-        WayForm: {
+        PaymentMethodForm: {
             groupIds?: string[];
-            way: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
         };
-        WaySales: {
+        PaymentMethodSales: {
             figures: components["schemas"]["SalesFigures"];
-            way: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
         };
-        WaysToPay: {
+        PaymentMethods: {
             account?: components["schemas"]["BankAccount"];
             atPickupWithin: string;
-            offered: components["schemas"]["OfferedWay"][];
+            offered: components["schemas"]["OfferedMethod"][];
             transferWithin: string;
         };
-        WaysToPayForm: {
+        PaymentMethodsForm: {
             account?: components["schemas"]["BankAccountForm"];
             atPickupWithin: string;
-            offered: components["schemas"]["WayForm"][];
+            offered: components["schemas"]["PaymentMethodForm"][];
             transferWithin: string;
         };
         WebhookDelivery: {
@@ -5267,7 +5267,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    orderWaysCheckoutOptions: {
+    orderPaymentMethodsCheckoutOptions: {
         responses: {
             200: {
                 content: {
@@ -5959,7 +5959,7 @@ export interface operations {
         parameters: {
             query: {
                 state: "AWAITED" | "MISSING" | "SURPLUS";
-                way?: "PROVIDER" | "AT_PICKUP" | "TRANSFER" | null;
+                method?: "PROVIDER" | "AT_PICKUP" | "TRANSFER" | null;
                 page?: number;
                 size?: number;
                 after?: string | null;
@@ -7934,7 +7934,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["WayChoice"];
+                "application/json": components["schemas"]["PaymentMethodChoice"];
             };
         };
         responses: {
@@ -7946,7 +7946,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    orderWaysList: {
+    orderPaymentMethodsList: {
         parameters: {
             path: {
                 id: string;
@@ -7955,7 +7955,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["OrderWays"];
+                    "application/json": components["schemas"]["OrderPaymentMethods"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -9785,10 +9785,10 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    settingsSaveWaysToPay: {
+    settingsSavePaymentMethods: {
         requestBody: {
             content: {
-                "application/json": components["schemas"]["EditWaysToPayForm"];
+                "application/json": components["schemas"]["EditPaymentMethodsForm"];
             };
         };
         responses: {

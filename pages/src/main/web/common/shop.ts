@@ -8,7 +8,7 @@ import type { Api } from "./api";
 export const shop = JSON.parse(document.documentElement.dataset["shop"]!) as Api["ShopView"];
 
 /** Whether some customers can pay at pick-up or by transfer. */
-export const canPayOffline = !!shop.waysToPay?.some((way) => way !== "PROVIDER");
+export const canPayOffline = !!shop.paymentMethods?.some((method) => method !== "PROVIDER");
 
 // The Content-Security-Policy forbids styles in the document, but lets a script set them.
 for (const [name, value] of Object.entries(shop.colours ?? {})) {

@@ -7,7 +7,7 @@ type Draft = Partial<{
   buyer: { name: string; email: string; advertising: boolean };
   fulfilment: Fulfilment;
   billingAddress: BillingAddress;
-  way: PaymentMethod;
+  method: PaymentMethod;
   box: string;
   coupon: string;
   discountCode: string;

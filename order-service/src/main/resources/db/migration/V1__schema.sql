@@ -74,7 +74,7 @@ create table customer_order (
     updated_at           timestamptz not null,
     change_number        bigint      not null, -- see number_change
 
-    -- Its way to the customer.
+    -- Its fulfilment.
     fulfilment           jsonb,      -- what the customer has chosen; null if the shop decides
     erased_country       text,       -- of its address, once that is erased
     address_changed_at   timestamptz, -- after the payment
@@ -175,7 +175,7 @@ create table payment (
     refunded        bigint      not null default 0, -- while the order went on
     reference       text,       -- the provider's id; null until the provider has sent it
     test            boolean     not null default false, -- made while the shop was tried out
-    way             text        not null default 'PROVIDER', -- see WayToPay
+    method             text        not null default 'PROVIDER', -- see PaymentMethod
     constraint payment_is_of_an_order foreign key (order_id) references customer_order (id),
     constraint payment_status_is_known
         check (status in ('AUTHORIZING', 'FAILED', 'AUTHORIZED', 'CAPTURING', 'CAPTURED', 'RETURNING',
@@ -186,7 +186,7 @@ create table payment (
     -- A direct payment is due only to close an earlier attempt at the provider. An authorised payment
     -- keeps its lease (ADR 118).
     constraint payment_under_way_is_due
-        check (way <> 'PROVIDER' or status = 'AUTHORIZED'
+        check (method <> 'PROVIDER' or status = 'AUTHORIZED'
                or (status in ('AUTHORIZING', 'CAPTURING', 'RETURNING')) = (due_at is not null)),
     constraint payment_refunds_what_it_has check (refunded between 0 and amount)
 ) with (fillfactor = 50);
@@ -378,7 +378,7 @@ create table withdrawn_payment (
     paid_at      timestamptz not null,
     withdrawn_at timestamptz not null,
     amount       bigint      not null,
-    way          text        not null,
+    method          text        not null,
     bill         jsonb       not null,
     country      text,
     vat_percent  numeric,
@@ -565,7 +565,7 @@ create table sale (
     starts_at              timestamptz not null,
     ends_at                timestamptz not null,
     payment_window_seconds bigint,     -- for customers who may be away; null for the shop's
-    ways_to_pay            jsonb,      -- null for the shop's ways
+    payment_methods            jsonb,      -- null for the shop's methods
     leftover               text        not null default 'SALE',
     target_release_id      uuid        references sale (id), -- the release that gets the rest
     target_release_item_id uuid        references sale (id), -- its item of the same wine

@@ -383,12 +383,12 @@ function SharedChanges({ allocation, reload }: Props) {
           done={text.saved}
           action={async (fields) => {
             await call("PATCH", apiPath("/api/sales/{id}", { id }), {
-              body: { waysToPay: methodsOf(fields) },
+              body: { paymentMethods: methodsOf(fields) },
             });
             await reload();
           }}
         >
-          <SaleMethodFields of={allocation.waysToPay} />
+          <SaleMethodFields of={allocation.paymentMethods} />
         </Action>
       )}
     </>

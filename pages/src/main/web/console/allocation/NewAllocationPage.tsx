@@ -39,7 +39,7 @@ export function NewAllocationPage() {
       startsAt: instantOf(startsAt || thisMinute()),
       endsAt: instantOf(endsAt!),
       leftover: leftoverOf(leftover!),
-      ...(fields["ways"] && { waysToPay: methodsOf(fields) }),
+      ...(fields["methods"] && { paymentMethods: methodsOf(fields) }),
       ...(message && { message }),
       story: storyOf(fields),
     });

@@ -93,7 +93,7 @@ function OrderChoice({ amount, chosen, onChoose }: ChoiceProps) {
       }),
   );
   const awaited = useLoaded(
-    apiPath("/api/direct-payments", { state: "AWAITED", way: "TRANSFER", size: 100 }),
+    apiPath("/api/direct-payments", { state: "AWAITED", method: "TRANSFER", size: 100 }),
   );
   const fitting = q
     ? search && found.data?.content.filter((it) => it.directPayment)

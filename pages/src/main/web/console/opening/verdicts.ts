@@ -36,12 +36,12 @@ export function region({ gaps, withdrawalDaysMin, settings: { region, vat } }: C
 
 export function fulfilment({ gaps, settings: { delivery, pickup } }: Checklist) {
   if (gaps.includes("FULFILMENT")) return toDo(words.chooseFulfilment);
-  const ways = [
+  const methods = [
     delivery.offered && words.delivers,
     pickup.offered && words.stores({ count: pickup.stores.length }),
   ];
   return done(
-    ways.filter(Boolean).join(" "),
+    methods.filter(Boolean).join(" "),
     delivery.offered && words.deliveryInKorea({ country: shop.country }),
   );
 }
@@ -79,9 +79,9 @@ export function mail(test: Loaded<Api["MailTest"]>): Verdict {
 
 /** A provider is tested only if the shop has one and offers it. */
 export function payments({ gaps, settings }: Checklist, status: Loaded<ProviderStatus>) {
-  if (gaps.includes("WAYS_TO_PAY")) return toDo(words.noPaymentMethod);
-  const ways = settings.waysToPay.offered.map(({ way }) => way);
-  return ways.includes("PROVIDER") && status.data?.state !== "NOT_SET_UP"
+  if (gaps.includes("PAYMENT_METHODS")) return toDo(words.noPaymentMethod);
+  const methods = settings.paymentMethods.offered.map(({ method }) => method);
+  return methods.includes("PROVIDER") && status.data?.state !== "NOT_SET_UP"
     ? ofProvider(status, words.noPaymentMethod, "WINEMALL_PAYMENTS_")
     : done(words.withoutProvider);
 }
@@ -145,7 +145,7 @@ export function trialOrder({ gaps, settings, trialOrder: order }: Checklist) {
     case "NOTPAYED":
       return toDo(
         order.paymentFailed ? words.trialPaymentFailed : words.payTrialOrder,
-        settings.waysToPay.offered.some(({ way }) => way !== "PROVIDER") &&
+        settings.paymentMethods.offered.some(({ method }) => method !== "PROVIDER") &&
           words.recordTrialPayment,
       );
     default:

@@ -15,7 +15,7 @@ const words = text.offline;
 /** The money that staff have recorded for an order. A withdrawn entry stays in the list. */
 export function MoneyEntries({ order, reload }: { order: Order; reload: () => Promise<void> }) {
   if (!order.directPayment?.entries) return null;
-  const { way, missing, surplus, entries, reinstates, reinstatedAs } = order.directPayment;
+  const { method, missing, surplus, entries, reinstates, reinstatedAs } = order.directPayment;
   const withdraw = async (entryId: string) => {
     await call(
       "DELETE",
@@ -32,7 +32,7 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
       !it.withdrawnBy && (it.reversedOn || (order.hold === "DISPUTE" && it.means === "TRANSFER")),
   );
   return (
-    <Section title={words.methods[way]}>
+    <Section title={words.methods[method]}>
       {reinstates && (
         <p>
           {words.reinstates} <OrderLink id={reinstates} />

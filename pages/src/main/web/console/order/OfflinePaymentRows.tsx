@@ -7,7 +7,7 @@ import { text } from "../text";
 
 type Props = {
   title: string;
-  filter: { state: "AWAITED"; way: "AT_PICKUP" } | { state: "MISSING" | "SURPLUS" };
+  filter: { state: "AWAITED"; method: "AT_PICKUP" } | { state: "MISSING" | "SURPLUS" };
   columns: Column<Order>[];
 };
 

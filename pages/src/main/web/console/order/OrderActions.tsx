@@ -277,7 +277,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
 function nextStepOf({ status, fulfilment, packedAt, contentsChangedAt, directPayment }: Order) {
   if (contentsChangedAt) return "confirmContents";
   if (status === "READY") return "handOver";
-  if (status === "NOTPAYED" && directPayment?.way === "AT_PICKUP") return "handOver";
+  if (status === "NOTPAYED" && directPayment?.method === "AT_PICKUP") return "handOver";
   if (status === "SHIPPING") return "deliver";
   if (status !== "PREPARING") return undefined;
   if (fulfilment?.type !== "DELIVERY") return "makeReady";

@@ -17,15 +17,15 @@ export function PaymentMethodForCaller({
   order: Order;
   reload: () => Promise<void>;
 }) {
-  const ways = (shop.waysToPay ?? [])
-    .filter((way) => way !== "PROVIDER")
-    .filter((way) => way !== order.directPayment?.way)
-    .filter((way) => way !== "AT_PICKUP" || order.fulfilment?.type === "PICKUP");
-  if (ways.length === 0) return null;
+  const methods = (shop.paymentMethods ?? [])
+    .filter((method) => method !== "PROVIDER")
+    .filter((method) => method !== order.directPayment?.method)
+    .filter((method) => method !== "AT_PICKUP" || order.fulfilment?.type === "PICKUP");
+  if (methods.length === 0) return null;
   const age = order.confirmedAge ? undefined : shop.ageToConfirm;
-  const choose = async ({ way }: Fields<"way">) => {
-    const path = apiPath("/api/orders/{id}/way-to-pay", { id: order.id });
-    const body = { way: way as PaymentMethod, ...(age && { confirmedAge: age }) };
+  const choose = async ({ paymentMethod }: Fields<"paymentMethod">) => {
+    const path = apiPath("/api/orders/{id}/payment-method", { id: order.id });
+    const body = { method: paymentMethod as PaymentMethod, ...(age && { confirmedAge: age }) };
     await repeatWhileAway(() => call("PUT", path, { body }));
     await reload();
   };
@@ -36,10 +36,10 @@ export function PaymentMethodForCaller({
       done={text.saved}
       action={choose}
     >
-      {ways.map((way) => (
-        <label class="check" key={way}>
-          <input type="radio" name="way" value={way} required />
-          <span>{words.methods[way]}</span>
+      {methods.map((method) => (
+        <label class="check" key={method}>
+          <input type="radio" name="paymentMethod" value={method} required />
+          <span>{words.methods[method]}</span>
         </label>
       ))}
       {age && (

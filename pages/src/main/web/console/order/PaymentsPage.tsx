@@ -121,7 +121,7 @@ export function useMoneyTasks(): [href: string, label: string][] {
   const surplus = useCount(apiPath("/api/direct-payments", { state: "SURPLUS", size: 1 }));
   const missing = useCount(apiPath("/api/direct-payments", { state: "MISSING", size: 1 }));
   const transfers = useCount(
-    apiPath("/api/direct-payments", { state: "AWAITED", way: "TRANSFER", size: 1 }),
+    apiPath("/api/direct-payments", { state: "AWAITED", method: "TRANSFER", size: 1 }),
   );
   const uploaded = useCount(apiPath("/api/bank-transfers", { state: "OPEN", size: 1 }));
   return [

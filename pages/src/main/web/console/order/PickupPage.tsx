@@ -88,7 +88,7 @@ export function PickupPage() {
       />
       <OfflinePaymentRows
         title={text.offline.awaitedAtPickup}
-        filter={{ state: "AWAITED", way: "AT_PICKUP" }}
+        filter={{ state: "AWAITED", method: "AT_PICKUP" }}
         columns={[
           column.customer,
           storeColumn,

@@ -22,7 +22,7 @@ export function RecordMoney({ order, onChange, isMain = false }: Props) {
   // The field begins empty, so that staff type what has arrived and not what should have.
   const [typed, setTyped] = useState("");
   const record = useEntry("RECEIVED", { order, onChange });
-  const { way, missing } = order.directPayment!;
+  const { method, missing } = order.directPayment!;
   const warning = typed && warningOf(order, amountOf(typed));
   return (
     <Action
@@ -45,7 +45,7 @@ export function RecordMoney({ order, onChange, isMain = false }: Props) {
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
         required
       />
-      <MeansChoice initial={way === "TRANSFER" ? way : undefined} />
+      <MeansChoice initial={method === "TRANSFER" ? method : undefined} />
       <div role="status">{warning && <p class="notice warning">{warning}</p>}</div>
       {warning && (
         <label class="check" key={warning}>
@@ -104,7 +104,7 @@ export function Reinstate({ order, onChange }: Props) {
   const [entryId] = useState(newId);
   if (!canBeReinstated(order)) return null;
   const { id, total } = order;
-  const { way, surplus } = order.directPayment!;
+  const { method, surplus } = order.directPayment!;
   const missing = total - surplus;
   const reinstate = async ({ amount, means }: Fields<"amount" | "means">) => {
     const payment = { id: entryId, means: means as Means, amount: amountOf(amount ?? "") };
@@ -130,7 +130,7 @@ export function Reinstate({ order, onChange }: Props) {
         <>
           <p>{words.expected({ order: shortId(id), amount: money(missing) })}</p>
           <MoneyField name="amount" label={words.amountReceived} min={missing} required />
-          <MeansChoice initial={way === "TRANSFER" ? way : undefined} />
+          <MeansChoice initial={method === "TRANSFER" ? method : undefined} />
         </>
       )}
     </Action>

@@ -17,7 +17,7 @@ export const canSwitchMethod = ({ status, fulfilment, packedAt, hold, directPaym
   !!fulfilment &&
   !packedAt &&
   !hold &&
-  directPayment?.way !== "AT_PICKUP";
+  directPayment?.method !== "AT_PICKUP";
 
 /** Switches a paid order from delivery to pick-up or back, if the shop offers the other method. */
 export function SwitchMethod({ order, reload }: { order: Order; reload: () => Promise<void> }) {

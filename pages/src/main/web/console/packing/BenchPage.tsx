@@ -90,10 +90,10 @@ function Packing({ order, post, isBusy }: Props) {
   const wines = useWines(order);
   const titleOf = useTitles(order.lines);
   const offered = useLoaded("/api/fulfilment").data;
-  const way = order.fulfilment?.type;
+  const deliveryMethod = order.fulfilment?.type;
   const isComplete = order.lines.every((line) => counts[line.productId] === line.quantity);
   useEffect(() => {
-    const isToConfirm = order.contentsChangedAt || (way === "DELIVERY" && !order.packedAt);
+    const isToConfirm = order.contentsChangedAt || (deliveryMethod === "DELIVERY" && !order.packedAt);
     if (isComplete && isToConfirm) post("packing");
   }, [isComplete]);
 
@@ -142,7 +142,7 @@ function Packing({ order, post, isBusy }: Props) {
         <p class="soft">{text.tickFirst}</p>
       ) : (
         <>
-          {(way ? way === "PICKUP" : offered?.pickup) && (
+          {(deliveryMethod ? deliveryMethod === "PICKUP" : offered?.pickup) && (
             <div class="row">
               <button
                 class="button primary"
@@ -154,7 +154,7 @@ function Packing({ order, post, isBusy }: Props) {
               <span>{text.readyDetail}</span>
             </div>
           )}
-          {(way ? order.packedAt : offered?.delivery) && (
+          {(deliveryMethod ? order.packedAt : offered?.delivery) && (
             <ShipForm order={order} post={post} isBusy={isBusy} isFocused={isComplete} />
           )}
         </>

@@ -63,7 +63,7 @@ export function ChangePrices({ ids }: { ids: string[] }) {
       <Choice
         name="how"
         label={words.how}
-        options={Object.entries(words.ways)}
+        options={Object.entries(words.modes)}
         onChange={({ currentTarget }) => setHow(currentTarget.value)}
       />
       {isPercent ? (

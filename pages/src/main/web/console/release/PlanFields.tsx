@@ -135,8 +135,8 @@ function EarlyAccess({ form }: Props) {
 
 const PaymentMethods = ({ form }: Props) => (
   <SaleMethodFields
-    of={form.typed.waysToPay}
-    onChoose={(waysToPay) => form.change({ waysToPay })}
+    of={form.typed.paymentMethods}
+    onChoose={(paymentMethods) => form.change({ paymentMethods })}
   />
 );
 

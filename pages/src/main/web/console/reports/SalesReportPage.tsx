@@ -97,7 +97,7 @@ const Total = ({ of: total }: { of: Api["SalesFigures"] }) => (
 );
 
 function Details({ of: report }: { of: Report }) {
-  const { days, wines, customers, sales, ways, counts } = report;
+  const { days, wines, customers, sales, methods, counts } = report;
   const values = days.map(({ figures }) => figures.gross);
   return (
     <>
@@ -136,13 +136,13 @@ function Details({ of: report }: { of: Report }) {
           rest={[{ name: words.outsideSales, figures: report.outsideSales }]}
         />
       )}
-      {ways.some(({ way }) => way !== "PROVIDER") && (
+      {methods.some(({ method }) => method !== "PROVIDER") && (
         <Ranking
           title={words.byMethod}
           subject={words.method}
-          count={ways.length}
-          rows={ways.map(({ way, figures }) => ({
-            name: text.settings.methods.names[way],
+          count={methods.length}
+          rows={methods.map(({ method, figures }) => ({
+            name: text.settings.methods.names[method],
             figures,
           }))}
         />

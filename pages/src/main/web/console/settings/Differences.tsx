@@ -51,8 +51,8 @@ function Value({ section, field, of }: { section: SectionName; field: string; of
         alt={labelOf(section, field)}
       />
     );
-  if (section === "WAYS_TO_PAY" && field === "offered" && of)
-    return <>{(of as Api["OfferedWay"][]).map(methodInWords).join("; ")}</>;
+  if (section === "PAYMENT_METHODS" && field === "offered" && of)
+    return <>{(of as Api["OfferedMethod"][]).map(methodInWords).join("; ")}</>;
   return <>{inWords(section, field, of)}</>;
 }
 
@@ -72,8 +72,8 @@ const pageInWords = (page: Api["ContentPage"]) =>
 const noticeInWords = ({ kind, content }: Api["LegalNotice"]) =>
   `${words.notices.names[kind]} (${versions(content)})`;
 
-const methodInWords = ({ way, groupIds }: Api["OfferedWay"]) =>
-  words.methods.forGroups({ method: words.methods.names[way], count: groupIds.length });
+const methodInWords = ({ method, groupIds }: Api["OfferedMethod"]) =>
+  words.methods.forGroups({ method: words.methods.names[method], count: groupIds.length });
 
 const vatChangeInWords = ({ from, percent }: Api["VatRateChange"]) =>
   words.vatChanges.summary({ percent, from: date(instantOf(`${from}T12:00`)) });

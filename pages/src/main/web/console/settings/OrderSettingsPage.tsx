@@ -15,8 +15,8 @@ export const OrderSettingsPage = () => (
       <>
         <SettingsForm
           latest={latest}
-          section="WAYS_TO_PAY"
-          partsOf={(fields) => shopMethodsOf(fields, latest.view.settings.waysToPay)}
+          section="PAYMENT_METHODS"
+          partsOf={(fields) => shopMethodsOf(fields, latest.view.settings.paymentMethods)}
         >
           {(settings) => <ShopMethodFields of={settings} />}
         </SettingsForm>

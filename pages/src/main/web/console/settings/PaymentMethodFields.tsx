@@ -8,16 +8,16 @@ import { text } from "../text";
 import bounds from "./bounds.json";
 import { SettingField, settingsIn } from "./SettingField";
 
-type Offered = Api["OfferedWay"];
-type Method = Offered["way"];
+type Offered = Api["OfferedMethod"];
+type Method = Offered["method"];
 
 const words = text.settings.methods;
-const labels = text.settings.fields.WAYS_TO_PAY;
+const labels = text.settings.fields.PAYMENT_METHODS;
 
 /** Reads what a `MethodChoice` has put into its form. */
-export const methodsOf = (fields: Fields): Offered[] => JSON.parse(fields["ways"] ?? "[]");
+export const methodsOf = (fields: Fields): Offered[] => JSON.parse(fields["methods"] ?? "[]");
 
-type ChoiceProps = { among: Method[]; chosen: Offered[]; onChoose: (ways: Offered[]) => void };
+type ChoiceProps = { among: Method[]; chosen: Offered[]; onChoose: (methods: Offered[]) => void };
 
 /** Turns each payment method on or off, and limits it to groups. */
 function MethodChoice({ among, chosen, onChoose }: ChoiceProps) {
@@ -25,18 +25,18 @@ function MethodChoice({ among, chosen, onChoose }: ChoiceProps) {
   const fault = chosen.some(({ groupIds }) => groupIds.length === 0) ? "" : words.oneForAll;
   return (
     <>
-      <input type="hidden" name="ways" value={JSON.stringify(chosen)} />
-      {among.map((way) => {
-        const own = chosen.find((it) => it.way === way);
+      <input type="hidden" name="methods" value={JSON.stringify(chosen)} />
+      {among.map((method) => {
+        const own = chosen.find((it) => it.method === method);
         const others = chosen.filter((it) => it !== own);
         const offerTo = (groupIds: string[]) =>
           onChoose(
-            [...others, { way, groupIds }].sort(
-              (a, b) => among.indexOf(a.way) - among.indexOf(b.way),
+            [...others, { method, groupIds }].sort(
+              (a, b) => among.indexOf(a.method) - among.indexOf(b.method),
             ),
           );
         return (
-          <div key={way}>
+          <div key={method}>
             <label class="check">
               <input
                 type="checkbox"
@@ -44,7 +44,7 @@ function MethodChoice({ among, chosen, onChoose }: ChoiceProps) {
                 ref={(input) => input?.setCustomValidity(fault)}
                 onInput={() => (own ? onChoose(others) : offerTo([]))}
               />
-              <span>{words.names[way]}</span>
+              <span>{words.names[method]}</span>
             </label>
             {own && groups && (
               <GroupLimit groups={groups} chosen={own.groupIds} onChoose={offerTo} />
@@ -85,7 +85,7 @@ function GroupLimit({ groups, chosen, onChoose }: LimitProps) {
 }
 
 /** Reads the form of `ShopMethodFields`. A method that is turned off keeps its time. */
-export function shopMethodsOf(fields: Fields, before: Api["WaysToPay"]) {
+export function shopMethodsOf(fields: Fields, before: Api["PaymentMethods"]) {
   const { bank, number = "", holder = "" } = fields;
   return {
     offered: methodsOf(fields),
@@ -95,17 +95,17 @@ export function shopMethodsOf(fields: Fields, before: Api["WaysToPay"]) {
   };
 }
 
-export function ShopMethodFields({ of: { waysToPay, pickup } }: { of: Api["ShopSettings"] }) {
-  const [chosen, setChosen] = useState(waysToPay.offered);
-  const has = (way: Method) => chosen.some((it) => it.way === way);
-  const setting = settingsIn("WAYS_TO_PAY", waysToPay);
+export function ShopMethodFields({ of: { paymentMethods, pickup } }: { of: Api["ShopSettings"] }) {
+  const [chosen, setChosen] = useState(paymentMethods.offered);
+  const has = (method: Method) => chosen.some((it) => it.method === method);
+  const setting = settingsIn("PAYMENT_METHODS", paymentMethods);
   const time = (name: "atPickupWithin" | "transferWithin") => (
     <SettingField key={name} {...setting(name)} hint={words.timeHint} unit="days" />
   );
   const account = (name: keyof Api["BankAccount"]) => ({
     name,
     label: words.account[name],
-    defaultValue: waysToPay.account?.[name],
+    defaultValue: paymentMethods.account?.[name],
     maxLength: bounds.BankAccountForm[name].max,
     required: true,
   });
@@ -136,19 +136,19 @@ export function ShopMethodFields({ of: { waysToPay, pickup } }: { of: Api["ShopS
  * loaded again, because its methods may have changed since the console was opened.
  */
 export function useMethodsForSales() {
-  const ways = useLoaded("/api/shop").data?.waysToPay ?? [];
-  return ways.length > 1 ? ways : [];
+  const methods = useLoaded("/api/shop").data?.paymentMethods ?? [];
+  return methods.length > 1 ? methods : [];
 }
 
-type SaleProps = { of?: Offered[] | undefined; onChoose?: (ways: Offered[]) => void };
+type SaleProps = { of?: Offered[] | undefined; onChoose?: (methods: Offered[]) => void };
 
 /** Narrows the shop's methods for one sale. An empty list stands for all of them. */
 export function SaleMethodFields({ of = [], onChoose }: SaleProps) {
   const among = useMethodsForSales();
   const [own, setOwn] = useState(of.length > 0 ? of : undefined);
-  const choose = (ways: Offered[] | undefined) => {
-    setOwn(ways);
-    onChoose?.(ways ?? []);
+  const choose = (methods: Offered[] | undefined) => {
+    setOwn(methods);
+    onChoose?.(methods ?? []);
   };
   if (among.length === 0) return null;
   return (
@@ -158,14 +158,14 @@ export function SaleMethodFields({ of = [], onChoose }: SaleProps) {
         <input
           type="checkbox"
           checked={!own}
-          onInput={() => choose(own ? undefined : among.map((way) => ({ way, groupIds: [] })))}
+          onInput={() => choose(own ? undefined : among.map((method) => ({ method, groupIds: [] })))}
         />
         <span>{words.asInShop}</span>
       </label>
       {own && (
         <MethodChoice
           among={among}
-          chosen={own.filter(({ way }) => among.includes(way))}
+          chosen={own.filter(({ method }) => among.includes(method))}
           onChoose={choose}
         />
       )}

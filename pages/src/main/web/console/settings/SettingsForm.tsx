@@ -50,7 +50,7 @@ const PATHS = {
   TERMS: "/api/settings/terms",
   TIMES_TO_PAY: "/api/settings/times-to-pay",
   VAT: "/api/settings/vat",
-  WAYS_TO_PAY: "/api/settings/ways-to-pay",
+  PAYMENT_METHODS: "/api/settings/payment-methods",
 } as const;
 
 type Edit<S extends SectionName> = BodyOf<"PUT", (typeof PATHS)[S]>;

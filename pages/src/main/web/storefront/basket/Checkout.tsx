@@ -60,10 +60,10 @@ export function Checkout({ basket, onRefused, children }: Props) {
     recipient: buyer.name,
   });
   const billing = useBillingChoice();
-  const method = useMethodChoice(start.ways, {
+  const method = useMethodChoice(start.methods, {
     isDelivery,
     movesDeadline: true,
-    proposed: start.saved.way,
+    proposed: start.saved.method,
   });
   const coupons = useCouponChoice(subtotal);
   const { coupon } = coupons;
@@ -108,7 +108,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
         ...(coupon && { couponCode: coupon.code }),
         ...(fulfilment && { fulfilment }),
       },
-      plan: { total, way: method.chosen, box: box.chosen, billingAddress: billing.address() },
+      plan: { total, method: method.chosen, box: box.chosen, billingAddress: billing.address() },
     });
   };
 

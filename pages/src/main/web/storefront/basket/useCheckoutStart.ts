@@ -24,7 +24,7 @@ export function useCheckoutStart() {
       !saved.isLoading &&
       [options, offered, rules, ...(isMember ? [addresses] : [])].every(isSettled),
     stores: options.data?.stores,
-    ways: options.data?.ways ?? [],
+    methods: options.data?.methods ?? [],
     saved,
   };
 }

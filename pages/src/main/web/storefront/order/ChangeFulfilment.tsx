@@ -23,12 +23,12 @@ export function ChangeFulfilment({ order, reload }: OrderProps) {
   };
   return (
     <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>{delivery.otherWay}</summary>
+      <summary>{delivery.otherMethod}</summary>
       <div class="stack">
         {fields}
         <Failure of={problem} />
         <button class="button" type="button" aria-disabled={isBusy} onClick={() => void run(save)}>
-          {delivery.useOtherWay}
+          {delivery.useOtherMethod}
         </button>
       </div>
     </details>

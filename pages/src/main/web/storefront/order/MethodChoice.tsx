@@ -19,22 +19,22 @@ type Props = OrderProps & { choices: OrderChoices };
 /** The payment methods that an order may use, and the button that goes on with the chosen one. */
 export function MethodChoice(props: Props) {
   const { order, choices } = props;
-  const { data, problem } = useLoaded(apiPath("/api/orders/{id}/ways-to-pay", { id: order.id }));
-  const ways = data?.ways.filter(({ way }) => way !== order.directPayment?.way) ?? [];
-  const { chosen, field } = useMethodChoice(ways, {
+  const { data, problem } = useLoaded(apiPath("/api/orders/{id}/payment-methods", { id: order.id }));
+  const methods = data?.methods.filter(({ method }) => method !== order.directPayment?.method) ?? [];
+  const { chosen, field } = useMethodChoice(methods, {
     isDelivery: choices.isDelivery,
     movesDeadline: !order.directPayment,
-    proposed: choices.way,
+    proposed: choices.method,
   });
   if (!data) return problem ? <Failure of={problem} /> : <progress aria-label={text.question} />;
-  if (ways.length === 0) return <p class="notice ways">{text.none}</p>;
+  if (methods.length === 0) return <p class="notice methods">{text.none}</p>;
   return (
     <>
       {field}
       {chosen === "PROVIDER" ? (
         <PayButton {...props} />
       ) : (
-        chosen && <ChooseButton {...props} way={chosen} />
+        chosen && <ChooseButton {...props} method={chosen} />
       )}
     </>
   );
@@ -44,8 +44,8 @@ function ChooseButton({
   order,
   reload,
   choices,
-  way,
-}: Props & { way: Exclude<PaymentMethod, "PROVIDER"> }) {
+  method,
+}: Props & { method: Exclude<PaymentMethod, "PROVIDER"> }) {
   const { isBusy, problem, run } = useAction();
   const { total } = choices;
   const isUnconfirmed = member.use()?.emailConfirmed === false && !order.directPayment;
@@ -53,7 +53,7 @@ function ChooseButton({
   const choose = () =>
     run(() =>
       choices.submit((chosen) =>
-        chooseOffline(order, { way, shownTotal: total, ...chosen }).finally(reload),
+        chooseOffline(order, { method, shownTotal: total, ...chosen }).finally(reload),
       ),
     );
   return (
@@ -61,7 +61,7 @@ function ChooseButton({
       {isUnconfirmed && !problem && <p class="notice">{text.needsConfirmation}</p>}
       {choices.ageField}
       <button class="button primary large" type="button" aria-disabled={isBusy} onClick={choose}>
-        {text.choose[way]({ amount: money(total) })}
+        {text.choose[method]({ amount: money(total) })}
       </button>
       <Failure of={problem} />
     </>

@@ -43,7 +43,7 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
     case "NOTPAYED":
       return order.directPayment ? (
         <PaymentInstructions
-          key={order.directPayment.way}
+          key={order.directPayment.method}
           order={order}
           reload={reload}
           problem={problem}

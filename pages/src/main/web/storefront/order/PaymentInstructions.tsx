@@ -31,14 +31,14 @@ type Props = OrderProps & { problem: Problem | undefined };
 
 /** Tells a customer who pays at pick-up or by transfer how much to pay, where, and until when. */
 export function PaymentInstructions({ order, reload, problem }: Props) {
-  const { way, received, missing } = order.directPayment!;
-  const isTransfer = way === "TRANSFER";
-  const offer = useLoaded(apiPath("/api/orders/{id}/ways-to-pay", { id: order.id }));
+  const { method, received, missing } = order.directPayment!;
+  const isTransfer = method === "TRANSFER";
+  const offer = useLoaded(apiPath("/api/orders/{id}/payment-methods", { id: order.id }));
   const stores = useLoaded(isTransfer ? undefined : apiPath("/api/stores", { all: true })).data;
   const store = stores?.find(({ id }) => id === order.fulfilment?.storeId);
   const { account, reference, qrCode } = offer.data ?? {};
   // The account and the code follow the order. At the first render, `reload` does nothing.
-  useEffect(() => void offer.reload(), [order.updatedAt, way, missing]);
+  useEffect(() => void offer.reload(), [order.updatedAt, method, missing]);
   const choices = useOrderChoices(order);
   const [isChanging, setChanging] = useState(false);
   const isOver = useSecondsLeft(order.paymentDueAt) === 0;
@@ -80,7 +80,7 @@ export function PaymentInstructions({ order, reload, problem }: Props) {
       <p>{text.afterDeadline}</p>
       <Failure of={problem ?? offer.problem} />
       {/* The provider would charge the whole total, also after a part has been paid. */}
-      {received === 0 && offer.data?.ways.some((it) => it.way !== way) && (
+      {received === 0 && offer.data?.methods.some((it) => it.method !== method) && (
         <details onToggle={({ currentTarget }) => setChanging(currentTarget.open)}>
           <summary>{text.change}</summary>
           {isChanging && (

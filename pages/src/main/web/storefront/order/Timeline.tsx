@@ -63,7 +63,7 @@ export function Timeline({ order, entries, unfold }: Props) {
 function nextStep({ status, total, paymentDueAt, directPayment }: Order) {
   const text = orderTexts.timeline;
   if (status !== "NOTPAYED") return text.next[status];
-  if (directPayment?.way === "AT_PICKUP") return text.payInStore;
+  if (directPayment?.method === "AT_PICKUP") return text.payInStore;
   if (directPayment || !paymentDueAt) return text.next.NOTPAYED;
   const payBy = text.payBy({ amount: money(total), due: deadline(paymentDueAt) });
   return `${payBy} ${text.next.NOTPAYED}`;

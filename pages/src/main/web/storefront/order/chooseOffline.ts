@@ -4,7 +4,7 @@ import { repeatWhileAway } from "../../common/postOnce";
 import { call, isRefusal, Refused } from "../../common/session";
 import { shop } from "../../common/shop";
 
-const PATH = "/api/orders/{id}/way-to-pay";
+const PATH = "/api/orders/{id}/payment-method";
 
 /** Chooses a payment at pick-up or by transfer. */
 export async function chooseOffline({ id }: Order, chosen: BodyOf<"PUT", typeof PATH>) {

@@ -5,7 +5,7 @@ export type PaymentPlan = {
   /** The total on the button. No other amount is paid without a further click. */
   total: number;
   /** Absent if there was no method to choose. */
-  way: PaymentMethod | undefined;
+  method: PaymentMethod | undefined;
   /** The id of the earlier order into whose box this one goes. */
   box: string | undefined;
   billingAddress?: BillingAddress | undefined;

@@ -15,33 +15,33 @@ type Options = {
 
 /** Returns the chosen payment method, and the field to choose it unless all is paid online. */
 export function useMethodChoice(
-  ways: Api["OrderWay"][],
+  methods: Api["OrderPaymentMethod"][],
   { isDelivery, movesDeadline, proposed }: Options,
 ) {
-  const [picked, pick] = useDraft("way");
-  const possible = ways.map(({ way }) => way).filter((way) => way !== "AT_PICKUP" || !isDelivery);
-  const chosen = possible.find((way) => way === (picked ?? proposed)) ?? possible[0];
-  const hintOf = (way: PaymentMethod, within: string | undefined) =>
-    possible.includes(way)
+  const [picked, pick] = useDraft("method");
+  const possible = methods.map(({ method }) => method).filter((method) => method !== "AT_PICKUP" || !isDelivery);
+  const chosen = possible.find((method) => method === (picked ?? proposed)) ?? possible[0];
+  const hintOf = (method: PaymentMethod, within: string | undefined) =>
+    possible.includes(method)
       ? within && movesDeadline && text.keptFor({ time: duration(secondsOf(within)) })
       : text.needsPickup;
-  const field = ways.some(({ way }) => way !== "PROVIDER") && (
-    <fieldset class="stack ways">
+  const field = methods.some(({ method }) => method !== "PROVIDER") && (
+    <fieldset class="stack methods">
       <legend>{text.question}</legend>
-      {ways.map(({ way, within }) => (
-        <label class="check" key={way}>
+      {methods.map(({ method, within }) => (
+        <label class="check" key={method}>
           <input
             type="radio"
-            name="way"
-            value={way}
-            checked={way === chosen}
-            disabled={!possible.includes(way)}
-            onChange={() => pick(way)}
+            name="paymentMethod"
+            value={method}
+            checked={method === chosen}
+            disabled={!possible.includes(method)}
+            onChange={() => pick(method)}
           />
           <span>
-            {text.names[way]}
+            {text.names[method]}
             <br />
-            <small class="soft">{hintOf(way, within)}</small>
+            <small class="soft">{hintOf(method, within)}</small>
           </span>
         </label>
       ))}

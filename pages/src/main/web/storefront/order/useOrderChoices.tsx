@@ -33,7 +33,7 @@ export function useOrderChoices(order: Order) {
     ageField: age.field,
     total: fields ? order.total - (order.deliveryCost ?? 0) + deliveryCost : order.total,
     isDelivery: isDelivery || !!order.fulfilment?.address,
-    way: paymentPlanOf(order.id)?.way ?? saved.way,
+    method: paymentPlanOf(order.id)?.method ?? saved.method,
     /** Passes the choices to `send`, or points to the first invalid field. */
     async submit(
       send: (chosen: Pick<Api["Start"], "confirmedAge" | "fulfilment">) => Promise<unknown>,

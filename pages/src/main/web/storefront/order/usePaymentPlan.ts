@@ -53,12 +53,12 @@ export function usePaymentPlan({ order, reload }: OrderProps) {
  *
  * @returns the session at the payment provider, if the customer is to go there
  */
-async function follow({ total, way, box, billingAddress }: PaymentPlan, placed: Order) {
+async function follow({ total, method, box, billingAddress }: PaymentPlan, placed: Order) {
   if (billingAddress) await repeatWhileAway(() => saveBillingAddress(placed, billingAddress));
   const order = box && !placed.boxId ? await repeatWhileAway(() => addToBox(placed, box)) : placed;
-  if (!way || !order.fulfilment || order.total !== total) return undefined;
-  if (way !== "PROVIDER") {
-    await chooseOffline(order, { way, shownTotal: total });
+  if (!method || !order.fulfilment || order.total !== total) return undefined;
+  if (method !== "PROVIDER") {
+    await chooseOffline(order, { method, shownTotal: total });
     return undefined;
   }
   const session = await startSession(order);

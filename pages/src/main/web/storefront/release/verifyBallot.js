@@ -257,9 +257,9 @@ function checkTermsOfSale(terms, lots, sale) {
   }
   demandTerm(minimumBottles === (sale.minimumBottles ?? 0), "minimumBottles");
   demandTerm(paymentSeconds <= secondsOf(sale.paymentWindow ?? ""), "paymentSeconds");
-  const open = sale.waysToPay
+  const open = sale.paymentMethods
     ?.filter((it) => it.groupIds.length === 0)
-    .map((it) => String(it.way));
+    .map((it) => String(it.method));
   demandTerm(
     waysToPay.every((it) => open?.includes(it)),
     "waysToPay",

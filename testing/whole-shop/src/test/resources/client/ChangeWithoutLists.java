@@ -16,12 +16,12 @@ import org.openapitools.client.model.NewEntry;
 import org.openapitools.client.model.NewSale;
 import org.openapitools.client.model.NewProduct;
 import org.openapitools.client.model.NewRefund;
-import org.openapitools.client.model.OfferedWay;
+import org.openapitools.client.model.OfferedMethod;
 import org.openapitools.client.model.ProductChange;
 import org.openapitools.client.model.ProductsChange;
 import org.openapitools.client.model.Score;
 import org.openapitools.client.model.Tier;
-import org.openapitools.client.model.WayForm;
+import org.openapitools.client.model.PaymentMethodForm;
 
 /// A program that sends requests whose optional lists it has not set. `GeneratedClientIT` runs it
 /// with the shop's address, the access tokens of an administrator and of a customer, and the id of
@@ -104,14 +104,14 @@ class ChangeWithoutLists {
 
         release.addTiersItem(new Tier().grade(Tier.GradeEnum.VIP).opensAt(start))
                 .addTiersItem(new Tier().opensAt(start.plusMinutes(10)))
-                .addWaysToPayItem(new WayForm().way(WayForm.WayEnum.PROVIDER));
+                .addPaymentMethodsItem(new PaymentMethodForm().method(PaymentMethodForm.MethodEnum.PROVIDER));
         var tiered = sales.saleCreate(release, null).getId();
         var renamed = sales.saleChange(tiered, new SalePatch().name("Renamed"), null);
         System.out.printf(
                 "renamed: %s, %d tiers, %s%n",
                 renamed.getName(),
                 renamed.getTiers().size(),
-                renamed.getWaysToPay().stream().map(OfferedWay::getWay).toList());
+                renamed.getPaymentMethods().stream().map(OfferedMethod::getMethod).toList());
 
         sales.saleOpen(plain.getId());
         var entry = entries.entryEnter(plain.getId(), null, null, new NewEntry().quantity(1));

@@ -1345,18 +1345,18 @@ class NotificationServiceIT {
     void the_reminder_of_a_transfer_has_the_amount_of_the_newest_request() {
         var now = TestClock.now();
         var due = now.plus(Duration.ofDays(3));
-        var way = PaymentMethod.TRANSFER;
+        var method = PaymentMethod.TRANSFER;
         ORDERS.send(
                 new PaymentMethodChosen(
-                        order, 3, customer, way, 170_000, due, null, null, null, null, now, List.of()));
+                        order, 3, customer, method, 170_000, due, null, null, null, null, now, List.of()));
         await().until(this::amountOfReminder, List.of(170_000L)::equals);
 
         ORDERS.send(
                 new OrderEvent.PaymentRequestRevised(
-                        order, 6, customer, way, 20_000, due, null, null, now));
+                        order, 6, customer, method, 20_000, due, null, null, now));
         ORDERS.send(
                 new OrderEvent.PaymentRequestRevised(
-                        order, 4, customer, way, 90_000, due, null, null, now));
+                        order, 4, customer, method, 90_000, due, null, null, now));
 
         await().until(() ->
                 jdbc.sql("select exists (select from mail where cause = ?)")

@@ -63,7 +63,7 @@ class CallRolesTest {
                     "POST /api/orders/{id}/quotes",
                     "GET /api/orders/{id}/refunds",
                     "GET /api/orders/{id}/timeline",
-                    "PUT /api/orders/{id}/way-to-pay",
+                    "PUT /api/orders/{id}/payment-method",
                     "GET /api/orders/{id}/withdrawals",
                     "GET /api/stores",
                     "GET /api/users/{id}");

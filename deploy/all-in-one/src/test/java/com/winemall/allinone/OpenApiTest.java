@@ -174,7 +174,7 @@ class OpenApiTest {
                         "NewRefund.lines",
                         "Cancellation.lines",
                         "NewSale.items",
-                        "WayForm.groupIds")
+                        "PaymentMethodForm.groupIds")
                 .doesNotContain("NewOrder.lines", "NewRefund.amount", "OrderView.bought");
     }
 

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// @param picture the URL path of the home page image
 /// @param open whether the merchant has opened the shop
 /// @param zone the time zone in which times are displayed
-/// @param waysToPay the enabled payment methods; fewer may apply to a given customer or sale
+/// @param paymentMethods the enabled payment methods; fewer may apply to a given customer or sale
 /// @param invoices whether invoices are issued for payments; absent if the shop has never issued
 ///   any
 /// @param pages the content pages, in menu order
@@ -81,7 +81,7 @@ record ShopView(
         @Nullable String picture,
         @JsonInclude(ALWAYS) boolean open,
         @JsonInclude(ALWAYS) String zone,
-        List<PaymentMethod> waysToPay,
+        List<PaymentMethod> paymentMethods,
         @Nullable Boolean invoices,
         List<ContentLink> pages,
         List<NoticeView> notices) {

@@ -55,7 +55,7 @@ class Routes {
                 "/api/orders/*/payment",
                 "/api/orders/*/payment-*",
                 "/api/orders/*/deadline",
-                "/api/orders/*/way-to-pay",
+                "/api/orders/*/payment-method",
                 "/api/orders/*/money-entries/**",
                 "/api/orders/*/reversal-hold",
                 "/api/orders/*/reinstatement",

@@ -1,7 +1,6 @@
 package com.winemall.contracts;
 
 /// The payment method of an order.
-@WireName("WayToPay")
 public enum PaymentMethod {
     /// Online, through the payment provider.
     PROVIDER,

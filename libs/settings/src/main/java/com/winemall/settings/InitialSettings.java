@@ -182,7 +182,7 @@ public final class InitialSettings {
         }
     }
 
-    @ConfigurationProperties("winemall.ways-to-pay")
+    @ConfigurationProperties("winemall.payment-methods")
     record Methods(
             @DefaultValue("PROVIDER") List<PaymentMethod> offered, @Nullable BankAccount account) {
 
@@ -190,14 +190,14 @@ public final class InitialSettings {
             if (account != null) {
                 var advice = "Give the bank, the number and the holder of the account";
                 InvalidSettingException.require(
-                        "winemall.ways-to-pay.account.bank", account.bank(), advice);
+                        "winemall.payment-methods.account.bank", account.bank(), advice);
                 InvalidSettingException.require(
-                        "winemall.ways-to-pay.account.number", account.number(), advice);
+                        "winemall.payment-methods.account.number", account.number(), advice);
                 InvalidSettingException.require(
-                        "winemall.ways-to-pay.account.holder", account.holder(), advice);
+                        "winemall.payment-methods.account.holder", account.holder(), advice);
             } else if (offered.contains(PaymentMethod.TRANSFER)) {
                 throw new InvalidSettingException(
-                        "winemall.ways-to-pay.account",
+                        "winemall.payment-methods.account",
                         "is needed for transfers",
                         "Give its bank, number and holder, or do not offer TRANSFER");
             }

@@ -1,7 +1,5 @@
 package com.winemall.settings;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonRootName;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.PaymentMethod;
 import java.util.List;
@@ -12,8 +10,7 @@ import java.util.UUID;
 ///
 /// @param method the payment method
 /// @param groupIds the IDs of the customer groups that may use it; empty for all customers
-@JsonRootName("OfferedWay")
-public record OfferedMethod(@JsonProperty("way") PaymentMethod method, List<UUID> groupIds) {
+public record OfferedMethod(PaymentMethod method, List<UUID> groupIds) {
 
     public static OfferedMethod toAll(PaymentMethod method) {
         return new OfferedMethod(method, List.of());

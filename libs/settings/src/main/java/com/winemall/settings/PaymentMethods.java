@@ -1,6 +1,5 @@
 package com.winemall.settings;
 
-import com.fasterxml.jackson.annotation.JsonRootName;
 import com.winemall.contracts.PaymentMethod;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// @param transferWithin how long stock is reserved for a bank transfer, as an ISO 8601 duration
 /// @param account the bank account for transfers; retained when transfers are disabled, because
 ///   earlier orders may still await payment
-@JsonRootName("WaysToPay")
 public record PaymentMethods(
         List<OfferedMethod> offered,
         @Setting(
@@ -21,14 +19,14 @@ public record PaymentMethods(
                         min = "1m",
                         max = "14d",
                         required = true,
-                        property = "winemall.ways-to-pay.at-pickup-within")
+                        property = "winemall.payment-methods.at-pickup-within")
                 Duration atPickupWithin,
         @Setting(
                         initial = "2d",
                         min = "1m",
                         max = "14d",
                         required = true,
-                        property = "winemall.ways-to-pay.transfer-within")
+                        property = "winemall.payment-methods.transfer-within")
                 Duration transferWithin,
         @Nullable BankAccount account)
         implements Section {

@@ -1,6 +1,5 @@
 package com.winemall.settings;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
@@ -46,7 +45,7 @@ public record ShopSettings(
         CustomerLimits limits,
         AgeRule age,
         ShopLanguages languages,
-        @JsonProperty("waysToPay") PaymentMethods paymentMethods) {
+        PaymentMethods paymentMethods) {
 
     public ConsumerLaw law() {
         return new ConsumerLaw(region.country(), region.zone(), region.withdrawalDays());

@@ -72,12 +72,12 @@ class PaymentMethodsTest {
     @Test
     void the_properties_offer_transfers_only_with_an_account() {
         var properties =
-                new HashMap<>(Map.of("winemall.ways-to-pay.offered", "AT_PICKUP,TRANSFER"));
+                new HashMap<>(Map.of("winemall.payment-methods.offered", "AT_PICKUP,TRANSFER"));
         assertThatThrownBy(() -> InitialSettings.of(properties))
                 .hasRootCauseInstanceOf(InvalidSettingException.class);
 
         List.of("bank", "number", "holder")
-                .forEach(it -> properties.put("winemall.ways-to-pay.account." + it, it));
+                .forEach(it -> properties.put("winemall.payment-methods.account." + it, it));
 
         assertThat(InitialSettings.of(properties).paymentMethods())
                 .isEqualTo(

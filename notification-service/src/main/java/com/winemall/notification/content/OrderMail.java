@@ -158,7 +158,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     ///   model in this service may be stale
     record PaymentRequestRevised(
             OrderId orderId,
-            PaymentMethod way,
+            PaymentMethod method,
             @Nullable Amount amount,
             @Nullable Instant paymentDueAt,
             @Nullable String code,
@@ -171,15 +171,15 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
         }
 
         public boolean isOnline() {
-            return way == PaymentMethod.PROVIDER;
+            return method == PaymentMethod.PROVIDER;
         }
 
         public boolean isByTransfer() {
-            return way == PaymentMethod.TRANSFER;
+            return method == PaymentMethod.TRANSFER;
         }
 
         public boolean isAtPickup() {
-            return way == PaymentMethod.AT_PICKUP;
+            return method == PaymentMethod.AT_PICKUP;
         }
     }
 

@@ -191,7 +191,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
 
     /// Puts what is left to pay into the reminder of a transfer, if that is older and not sent yet.
     public void reviseAmount(PaymentRequestRevised request) {
-        if (request.way() != PaymentMethod.TRANSFER || request.amount() == 0) {
+        if (request.method() != PaymentMethod.TRANSFER || request.amount() == 0) {
             return;
         }
         jdbc.sql(

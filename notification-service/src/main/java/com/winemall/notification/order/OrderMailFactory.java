@@ -162,7 +162,7 @@ final class OrderMailFactory {
     }
 
     static MailContent reminderOf(OrderEvent.PaymentMethodChosen choice) {
-        boolean byTransfer = choice.way() == PaymentMethod.TRANSFER;
+        boolean byTransfer = choice.method() == PaymentMethod.TRANSFER;
         return new OrderMail.OfflinePaymentReminder(
                 choice.orderId(),
                 byTransfer,
@@ -174,7 +174,7 @@ final class OrderMailFactory {
     private static MailContent instructions(OrderEvent.PaymentMethodChosen choice) {
         return new OrderMail.PaymentInstructions(
                 choice.orderId(),
-                choice.way() == PaymentMethod.TRANSFER,
+                choice.method() == PaymentMethod.TRANSFER,
                 new Amount(choice.amount()),
                 choice.paymentDueAt(),
                 choice.code(),
@@ -187,7 +187,7 @@ final class OrderMailFactory {
     private static MailContent revised(OrderEvent.PaymentRequestRevised request) {
         return new OrderMail.PaymentRequestRevised(
                 request.orderId(),
-                request.way(),
+                request.method(),
                 request.amount() > 0 ? new Amount(request.amount()) : null,
                 request.paymentDueAt(),
                 request.code(),

@@ -278,7 +278,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     private static Optional<Instant> onlineDeadline(OrderEvent.PaymentRequestRevised request) {
         return Optional.ofNullable(request.paymentDueAt())
-                .filter(_ -> request.way() == PaymentMethod.PROVIDER);
+                .filter(_ -> request.method() == PaymentMethod.PROVIDER);
     }
 
     /// An address is not told of orders that were paid before it was added.

@@ -137,7 +137,7 @@ class BankStatementController {
         if (account == null) {
             throw new ProblemException(
                     TransferProblem.NO_BANK_ACCOUNT,
-                    "Enter the account for transfers first: PUT /api/settings/ways-to-pay");
+                    "Enter the account for transfers first: PUT /api/settings/payment-methods");
         }
         var content = SpreadsheetReader.unpacked(file);
         var statement =

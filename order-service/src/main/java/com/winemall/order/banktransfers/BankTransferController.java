@@ -196,7 +196,7 @@ class BankTransferController {
             case NO_DIRECT_PAYMENT ->
                     throw new ProblemException(
                             OrderProblem.NO_DIRECT_PAYMENT,
-                            "Choose the payment method first: PUT /api/orders/{id}/way-to-pay");
+                            "Choose the payment method first: PUT /api/orders/{id}/payment-method");
             case TOO_MANY_ENTRIES ->
                     throw new ProblemException(
                             OrderProblem.TOO_MANY_ENTRIES,

@@ -110,7 +110,7 @@ final class FulfilmentResponseMapper {
             case Outcome.NoOfflinePayment _ ->
                     throw new ProblemException(
                             OrderProblem.NO_DIRECT_PAYMENT,
-                            "Choose the payment method first: PUT /api/orders/{id}/way-to-pay");
+                            "Choose the payment method first: PUT /api/orders/{id}/payment-method");
             case Outcome.AmountDiffers(var order, long expected) ->
                     throw new ProblemException(
                             OrderProblem.AMOUNT_DIFFERS,

@@ -46,7 +46,7 @@ class MoneyEntryController {
 
     /// @param state the balance to filter by: `AWAITED` (the order is unpaid), `MISSING` (the entry
     ///   that paid it was voided) or `SURPLUS` (overpaid)
-    /// @param way the payment method to filter by
+    /// @param method the payment method to filter by
     @Operation(
             summary = "List outstanding offline payments",
             description =
@@ -58,15 +58,15 @@ class MoneyEntryController {
     @GetMapping("/api/direct-payments")
     PageOf<OrderView> list(
             @RequestParam OrderListRepository.OpenMoney state,
-            @RequestParam(required = false) @Nullable PaymentMethod way,
+            @RequestParam(required = false) @Nullable PaymentMethod method,
             @Valid Paging paging) {
         paging.refuseAfter();
         return PageOf.of(
-                orders.withOfflinePayment(state, way, paging.offset(), paging.size()).stream()
+                orders.withOfflinePayment(state, method, paging.offset(), paging.size()).stream()
                         .map(OrderView::forStaff)
                         .toList(),
                 paging,
-                () -> orders.countWithOfflinePayment(state, way));
+                () -> orders.countWithOfflinePayment(state, method));
     }
 
     /// @param id the order ID

@@ -30,7 +30,7 @@ enum OpeningGap {
     /// The age check is off, and the merchant has not decided so.
     AGE_CHECK,
     /// No payment method works for all customers.
-    WAYS_TO_PAY,
+    PAYMENT_METHODS,
     /// No order was paid. In a live shop, test payments from an earlier trial do not count.
     TRIAL_ORDER;
 
@@ -61,7 +61,7 @@ enum OpeningGap {
                         case AGE_CHECK ->
                                 !decided.contains(SectionName.AGE)
                                         && shop.age().adultCheck() == AdultsOnly.OFF;
-                        case WAYS_TO_PAY -> !canAllPay;
+                        case PAYMENT_METHODS -> !canAllPay;
                         case TRIAL_ORDER -> !hasPaidOrder;
                     };
             if (isGap) {

@@ -22,7 +22,7 @@ enum SectionName {
     LIMITS("limits", ShopSettings::limits),
     AGE("age", ShopSettings::age),
     LANGUAGES("languages", ShopSettings::languages),
-    WAYS_TO_PAY("waysToPay", ShopSettings::paymentMethods);
+    PAYMENT_METHODS("paymentMethods", ShopSettings::paymentMethods);
 
     /// The field of the published document.
     final String field;

@@ -16,7 +16,7 @@ import com.winemall.order.settings.SettingsForms.PickupForm;
 import com.winemall.order.settings.SettingsForms.RegionForm;
 import com.winemall.order.settings.SettingsForms.TimesToPayForm;
 import com.winemall.order.settings.SettingsForms.VatForm;
-import com.winemall.order.settings.SettingsForms.WaysToPayForm;
+import com.winemall.order.settings.SettingsForms.PaymentMethodsForm;
 import com.winemall.order.settings.SettingsHistoryRepository.SettingsChange;
 import com.winemall.settings.CountryRules;
 import com.winemall.settings.LegalText;
@@ -236,12 +236,12 @@ class SettingsController {
                     """
                     If a store's address changes, customers with pending pick-ups there are emailed.
                     A store with open orders cannot be removed; removed stores remain in
-                    `removedStores`. Disabling pick-up fails with `NO_WAY_TO_PAY` if no payment
+                    `removedStores`. Disabling pick-up fails with `NO_PAYMENT_METHOD` if no payment
                     method would remain that works for all customers. Send the complete section as
                     `value`, and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
-    @ProblemCodes({"409 NO_WAY_TO_PAY", "409 SETTINGS_CHANGED", "409 STORE_IN_USE"})
+    @ProblemCodes({"409 NO_PAYMENT_METHOD", "409 SETTINGS_CHANGED", "409 STORE_IN_USE"})
     @PutMapping("/api/settings/pickup")
     SettingsView savePickup(Caller caller, @Valid @RequestBody Edit<PickupForm> edit) {
         return save(caller, edit, SectionName.PICKUP, ShopSettings::pickup);
@@ -315,12 +315,12 @@ class SettingsController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "401 INSUFFICIENT_USER_AUTHENTICATION",
-        "409 NO_WAY_TO_PAY",
+        "409 NO_PAYMENT_METHOD",
         "409 SETTINGS_CHANGED"
     })
-    @PutMapping("/api/settings/ways-to-pay")
-    SettingsView saveWaysToPay(Caller caller, @Valid @RequestBody Edit<WaysToPayForm> edit) {
-        return save(caller, edit, SectionName.WAYS_TO_PAY, ShopSettings::paymentMethods);
+    @PutMapping("/api/settings/payment-methods")
+    SettingsView savePaymentMethods(Caller caller, @Valid @RequestBody Edit<PaymentMethodsForm> edit) {
+        return save(caller, edit, SectionName.PAYMENT_METHODS, ShopSettings::paymentMethods);
     }
 
     @Operation(

@@ -405,7 +405,7 @@ final class SettingsForms {
     /// @param offered the payment methods to offer
     /// @param account the bank account for transfers; omit to keep the current one
     /// @param settings the section's single-value settings, by name
-    record WaysToPayForm(
+    record PaymentMethodsForm(
             @NotNull @Size(min = 1) List<@NotNull @Valid PaymentMethodForm> offered,
             @Nullable @Valid BankAccountForm account,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)

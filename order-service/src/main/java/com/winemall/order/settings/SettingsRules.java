@@ -72,11 +72,11 @@ class SettingsRules {
                     LIMITS,
                     AGE,
                     LANGUAGES,
-                    WAYS_TO_PAY -> {}
+                    PAYMENT_METHODS -> {}
         }
         if (checklist.canAllPay(before) && !checklist.canAllPay(after)) {
             throw new ProblemException(
-                    SettingsProblem.NO_WAY_TO_PAY,
+                    SettingsProblem.NO_PAYMENT_METHOD,
                     "Keep one payment method for all customers. PROVIDER needs a payment provider, and AT_PICKUP needs pick-up");
         }
     }
@@ -183,7 +183,7 @@ class SettingsRules {
     }
 
     private void checkDelivery(ShopSettings after) {
-        requireAWayToTheCustomer(after);
+        requireAFulfilmentMethod(after);
         requireChargeable("value.cost", after.delivery().cost());
         var zones = after.delivery().zones();
         for (int i = 0; i < zones.size(); i++) {
@@ -219,7 +219,7 @@ class SettingsRules {
     }
 
     private void checkPickup(PickupOffer before, ShopSettings after) {
-        requireAWayToTheCustomer(after);
+        requireAFulfilmentMethod(after);
         var pickup = after.pickup();
         if (pickup.offered() && pickup.stores().stream().allMatch(PickupStore::closed)) {
             throw ProblemException.invalid("value.stores", "must have a store that is not closed");
@@ -242,7 +242,7 @@ class SettingsRules {
                 .collect(Collectors.toSet());
     }
 
-    private static void requireAWayToTheCustomer(ShopSettings after) {
+    private static void requireAFulfilmentMethod(ShopSettings after) {
         if (!after.delivery().offered() && !after.pickup().offered()) {
             throw ProblemException.invalid(
                     "value.offered",

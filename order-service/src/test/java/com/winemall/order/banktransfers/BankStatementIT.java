@@ -536,9 +536,9 @@ class BankStatementIT {
     private void useAccount(String number) {
         shop.admin
                 .put(
-                        "/api/settings/ways-to-pay",
+                        "/api/settings/payment-methods",
                         """
-                        {"basedOn":%d,"value":{"offered":[{"way":"TRANSFER","groupIds":[]}],
+                        {"basedOn":%d,"value":{"offered":[{"method":"TRANSFER","groupIds":[]}],
                          "atPickupWithin":"PT72H","transferWithin":"PT48H",
                          "account":{"bank":"Vine Bank","number":"%s","holder":"WineMall"}}}
                         """
@@ -557,10 +557,10 @@ class BankStatementIT {
         shop.saga.send(Shop.completed(order, Shop.DISCOUNT, 0, Shop.WINDOW));
         customer.awaitStatus(order, "NOTPAYED");
         var choice =
-                "{\"way\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
+                "{\"method\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
                         .formatted(customer.get("/api/stores").at("/0/id"));
         var answer =
-                inBackground(() -> customer.put("/api/orders/" + order + "/way-to-pay", choice));
+                inBackground(() -> customer.put("/api/orders/" + order + "/payment-method", choice));
         var command =
                 (ExtendHold)
                         commands.await(it ->

@@ -65,9 +65,9 @@ class OfflinePaymentIT {
     @BeforeEach
     void offer_both_methods() {
         save(
-                "ways-to-pay",
+                "payment-methods",
                 """
-                {"offered":[{"way":"AT_PICKUP","groupIds":[]},{"way":"TRANSFER","groupIds":[]}],
+                {"offered":[{"method":"AT_PICKUP","groupIds":[]},{"method":"TRANSFER","groupIds":[]}],
                  "atPickupWithin":"PT72H","transferWithin":"PT48H",
                  "account":{"bank":"Vine Bank","number":"110-123","holder":"WineMall"}}
                 """);
@@ -147,9 +147,9 @@ class OfflinePaymentIT {
     void an_attempt_by_card_is_closed_at_the_provider_after_a_transfer(
             @Autowired RememberingProvider provider) {
         save(
-                "ways-to-pay",
+                "payment-methods",
                 """
-                {"offered":[{"way":"PROVIDER","groupIds":[]},{"way":"TRANSFER","groupIds":[]}],
+                {"offered":[{"method":"PROVIDER","groupIds":[]},{"method":"TRANSFER","groupIds":[]}],
                  "atPickupWithin":"PT72H","transferWithin":"PT48H",
                  "account":{"bank":"Vine Bank","number":"110-123","holder":"WineMall"}}
                 """);
@@ -192,7 +192,7 @@ class OfflinePaymentIT {
                                 .expect(200)
                                 .number("/directPayment/missing"))
                 .isEqualTo(70_000);
-        assertThat(listed("AWAITED&way=TRANSFER")).contains(order.toString());
+        assertThat(listed("AWAITED&method=TRANSFER")).contains(order.toString());
         shop.customer.post(order, "cancellation").expect(202);
         assertThat(listed("SURPLUS")).contains(order.toString());
 
@@ -288,8 +288,8 @@ class OfflinePaymentIT {
 
     private Answer choose(OrderId order, String method, Client by) {
         return by.put(
-                "/api/orders/" + order + "/way-to-pay",
-                "{\"way\":\"%s\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
+                "/api/orders/" + order + "/payment-method",
+                "{\"method\":\"%s\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
                         .formatted(method, by.get("/api/stores").at("/0/id")));
     }
 

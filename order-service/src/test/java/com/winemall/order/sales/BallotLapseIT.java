@@ -77,9 +77,9 @@ class BallotLapseIT {
     void draw_a_winner_who_pays_by_transfer() {
         shop.admin
                 .put(
-                        "/api/settings/ways-to-pay",
+                        "/api/settings/payment-methods",
                         """
-                        {"basedOn":%d,"value":{"offered":[{"way":"TRANSFER","groupIds":[]}],
+                        {"basedOn":%d,"value":{"offered":[{"method":"TRANSFER","groupIds":[]}],
                          "atPickupWithin":"PT72H","transferWithin":"PT48H",
                          "account":{"bank":"Vine Bank","number":"%s","holder":"WineMall"}}}
                         """
@@ -100,9 +100,9 @@ class BallotLapseIT {
                 Shop.WINDOW);
         winner.awaitStatus(order, "NOTPAYED");
         var choice =
-                "{\"way\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
+                "{\"method\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
                         .formatted(winner.get("/api/stores").at("/0/id"));
-        var chosen = inBackground(() -> winner.put("/api/orders/" + order + "/way-to-pay", choice));
+        var chosen = inBackground(() -> winner.put("/api/orders/" + order + "/payment-method", choice));
         extendHoldBeyond(TestClock.now().plus(Duration.ofDays(1)));
         chosen.join().expect(200);
     }

@@ -43,11 +43,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @OrderServiceTest
 class PaymentMethodsIT {
 
-    private static final String ONLINE = "{\"way\":\"PROVIDER\"}";
-    private static final String AT_PICKUP = "{\"way\":\"AT_PICKUP\"}";
-    private static final String TRANSFER = "{\"way\":\"TRANSFER\"}";
+    private static final String ONLINE = "{\"method\":\"PROVIDER\"}";
+    private static final String AT_PICKUP = "{\"method\":\"AT_PICKUP\"}";
+    private static final String TRANSFER = "{\"method\":\"TRANSFER\"}";
     private static final String TRANSFER_FOR_CLUB =
-            "{\"way\":\"TRANSFER\",\"groupIds\":[\"%s\"]}".formatted(new UUID(0, 1));
+            "{\"method\":\"TRANSFER\",\"groupIds\":[\"%s\"]}".formatted(new UUID(0, 1));
 
     @Autowired private SettingsReadModel readModel;
     @Autowired private JdbcClient jdbc;
@@ -70,12 +70,12 @@ class PaymentMethodsIT {
     @Test
     void a_shop_without_a_provider_needs_another_method_and_cannot_lose_it() {
         provider.setUp(false);
-        assertThat(gaps()).contains("WAYS_TO_PAY");
+        assertThat(gaps()).contains("PAYMENT_METHODS");
 
         offer(AT_PICKUP).expect(200);
 
-        assertThat(gaps()).doesNotContain("WAYS_TO_PAY");
-        offer(ONLINE).assertProblem(409, "NO_WAY_TO_PAY");
+        assertThat(gaps()).doesNotContain("PAYMENT_METHODS");
+        offer(ONLINE).assertProblem(409, "NO_PAYMENT_METHOD");
         offer(TRANSFER_FOR_CLUB).expect(400);
         offer(AT_PICKUP, AT_PICKUP).expect(400);
         offer().expect(400);
@@ -94,17 +94,17 @@ class PaymentMethodsIT {
 
             merchant.change(
                             sale,
-                            "{\"waysToPay\":[%s,%s]}".formatted(AT_PICKUP, TRANSFER_FOR_CLUB))
+                            "{\"paymentMethods\":[%s,%s]}".formatted(AT_PICKUP, TRANSFER_FOR_CLUB))
                     .expect(200);
 
-            assertThat(shop.get(order, "/ways-to-pay").content())
-                    .isEqualTo("{\"ways\":[{\"way\":\"AT_PICKUP\",\"within\":\"PT72H\"}]}");
-            shop.customer.post(order, "payment-sessions").assertProblem(409, "WAY_NOT_OFFERED");
-            shop.customer.pay(order, "tok_ok").assertProblem(409, "WAY_NOT_OFFERED");
-            shop.newCustomer().get("/api/orders/" + order + "/ways-to-pay").expect(404);
+            assertThat(shop.get(order, "/payment-methods").content())
+                    .isEqualTo("{\"methods\":[{\"method\":\"AT_PICKUP\",\"within\":\"PT72H\"}]}");
+            shop.customer.post(order, "payment-sessions").assertProblem(409, "PAYMENT_METHOD_NOT_OFFERED");
+            shop.customer.pay(order, "tok_ok").assertProblem(409, "PAYMENT_METHOD_NOT_OFFERED");
+            shop.newCustomer().get("/api/orders/" + order + "/payment-methods").expect(404);
 
-            merchant.change(sale, "{\"waysToPay\":null}").expect(200);
-            assertThat(shop.get(order, "/ways-to-pay").at("ways")).hasSize(3);
+            merchant.change(sale, "{\"paymentMethods\":null}").expect(200);
+            assertThat(shop.get(order, "/payment-methods").at("methods")).hasSize(3);
         }
     }
 
@@ -239,8 +239,8 @@ class PaymentMethodsIT {
 
         var report = shop.admin.get("/api/reports/sales?from=2011-06-01&until=2011-06-30");
 
-        assertThat(report.text("/ways/0/way")).isEqualTo("TRANSFER");
-        assertThat(report.number("/ways/0/figures/gross")).isEqualTo(Shop.TOTAL);
+        assertThat(report.text("/methods/0/method")).isEqualTo("TRANSFER");
+        assertThat(report.number("/methods/0/figures/gross")).isEqualTo(Shop.TOTAL);
     }
 
     @Test
@@ -266,13 +266,13 @@ class PaymentMethodsIT {
 
         offer(ONLINE).expect(200);
 
-        assertThat(shop.get(order, "/ways-to-pay").text("/account/number")).isEqualTo("110-1");
+        assertThat(shop.get(order, "/payment-methods").text("/account/number")).isEqualTo("110-1");
         pay(order, Shop.TOTAL);
     }
 
     private Answer offer(String... methods) {
         return shop.admin.put(
-                "/api/settings/ways-to-pay",
+                "/api/settings/payment-methods",
                 """
                 {"basedOn":%d,"value":{"offered":[%s],"atPickupWithin":"P3D","transferWithin":"P2D",
                  "account":{"bank":"Vine Bank","number":"110-1","holder":"Cellar"}}}
@@ -291,7 +291,7 @@ class PaymentMethodsIT {
                 var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
             var answer =
                     inBackground(() ->
-                            shop.customer.put("/api/orders/" + order + "/way-to-pay", TRANSFER));
+                            shop.customer.put("/api/orders/" + order + "/payment-method", TRANSFER));
             var asked =
                     (ExtendHold)
                             commands.await(it ->

@@ -35,9 +35,9 @@ class AccountNumberValidatorTest {
         var settings =
                 InitialSettings.of(
                         Map.of(
-                                "winemall.ways-to-pay.account.bank", "Bank",
-                                "winemall.ways-to-pay.account.number", "DE89370400440532013001",
-                                "winemall.ways-to-pay.account.holder", "Cave"));
+                                "winemall.payment-methods.account.bank", "Bank",
+                                "winemall.payment-methods.account.number", "DE89370400440532013001",
+                                "winemall.payment-methods.account.holder", "Cave"));
 
         new AccountNumberValidator(() -> settings).warnOfWrongIban();
 

@@ -570,7 +570,7 @@ class SettingsIT {
                     times-to-pay | {"paymentWindow":"PT5S","reservationWindow":"PT24H"}                  | paymentWindow
                     languages    | {"offered":[]}                                                        | offered
                     languages    | {"offered":["fr","la"]}                                               | offered
-                    ways-to-pay  | {"offered":[{"way":"TRANSFER"}],"atPickupWithin":"P2D","transferWithin":"P2D","account":{"bank":"B","number":"DE89 3704 0044 0532 0130 01","holder":"C"}} | account.number
+                    payment-methods  | {"offered":[{"method":"TRANSFER"}],"atPickupWithin":"P2D","transferWithin":"P2D","account":{"bank":"B","number":"DE89 3704 0044 0532 0130 01","holder":"C"}} | account.number
                     vat          | {"percent":-1}                                                        | percent
                     vat          | {"percent":5.555}                                                     | percent
                     vat          | {}                                                                    | percent
@@ -593,10 +593,10 @@ class SettingsIT {
     @Test
     void only_a_new_bank_account_needs_a_recent_login_and_is_published_as_such() {
         var old = Client.newPerson(shop.admin.port(), TestTokens::adminWithOldLogin);
-        var path = "/api/settings/ways-to-pay";
+        var path = "/api/settings/payment-methods";
         var edit =
                 """
-                {"basedOn":%d,"value":{"offered":[{"way":"PROVIDER"}],"atPickupWithin":"P2D",
+                {"basedOn":%d,"value":{"offered":[{"method":"PROVIDER"}],"atPickupWithin":"P2D",
                  "transferWithin":"%s","account":{"bank":"Bank","number":"123","holder":"Cave"}}}
                 """;
         var before = readModel.get();

@@ -498,8 +498,8 @@ class CheckoutPagesIT extends ShoppingTest {
         var options = gateway.get("/api/checkout", null).expect(200).body();
         var rules = gateway.get("/api/addresses/rules", null).expect(200).body();
 
-        assertThat(options.propertyNames()).containsExactly("stores", "ways");
-        assertThat(options.get("ways")).hasSize(3);
+        assertThat(options.propertyNames()).containsExactly("stores", "methods");
+        assertThat(options.get("methods")).hasSize(3);
         assertThat(rules.hasNonNull("searchIn")).isFalse();
         gateway.post("/api/addresses/quotes", null, Map.of("orderId", order.id())).expect(401);
     }

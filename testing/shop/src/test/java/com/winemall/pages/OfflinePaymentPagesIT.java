@@ -96,13 +96,13 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     void the_payment_qr_code_follows_the_amount_that_is_left() {
         var order = unpaid("TRANSFER");
         page.route(
-                "**/ways-to-pay",
+                "**/payment-methods",
                 route ->
                         changeAnswer(
                                 route,
-                                ways -> {
+                                methods -> {
                                     long left = order.read().at("/directPayment/missing").asLong();
-                                    ways.put("reference", "RF17 7F50 D1A6")
+                                    methods.put("reference", "RF17 7F50 D1A6")
                                             .putObject("qrCode")
                                             .put("image", QrCode.of("EUR" + left).dataUri())
                                             .put("amount", left);
@@ -156,7 +156,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     void a_member_of_the_cellar_is_told_to_leave_an_own_order_to_a_colleague() {
         var clerk = newStaff("CELLAR");
         var order = unpaidOrder(shop.shopper(clerk.email(), clerk.password()));
-        clerk.put(order.path() + "/way-to-pay", Map.of("way", "TRANSFER", "fulfilment", PICKUP))
+        clerk.put(order.path() + "/payment-method", Map.of("method", "TRANSFER", "fulfilment", PICKUP))
                 .expect(200);
         logIn(clerk);
 
@@ -449,10 +449,10 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
     private void offer(String... methods) {
         merchant.changeSettings(
-                "waysToPay",
+                "paymentMethods",
                 section -> {
                     var offered = section.putArray("offered");
-                    Stream.of(methods).forEach(method -> offered.addObject().put("way", method));
+                    Stream.of(methods).forEach(method -> offered.addObject().put("method", method));
                     section.putObject("account")
                             .put("bank", "Hana Bank")
                             .put("number", "123-456789-01")
@@ -465,7 +465,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         var order = unpaidOrder(shop.newShopper());
         order.customer()
                 .login()
-                .put(order.path() + "/way-to-pay", Map.of("way", method, "fulfilment", PICKUP))
+                .put(order.path() + "/payment-method", Map.of("method", method, "fulfilment", PICKUP))
                 .expect(200);
         return order;
     }

@@ -93,7 +93,7 @@ class PageRoutesIT {
                         "currency":"KRW","currencyDigits":0,"trial":false,\
                         "terms":"template","privacy":"template","languages":["ko","en"],\
                         "shopName":"Test \\"Cellar\\"","open":true,"zone":"Asia/Seoul",\
-                        "waysToPay":["PROVIDER"]}\
+                        "paymentMethods":["PROVIDER"]}\
                         """);
         assertThat(text(get("/", "Accept", BROWSER)))
                 .contains("data-shop=\"" + HtmlUtils.htmlEscape(seller) + "\"");

@@ -187,15 +187,15 @@ class SettingsPagesIT extends ConsoleTest {
     @Test
     void a_wrong_iban_is_marked_at_its_field() {
         openAsAdministrator("/console/settings/orders");
-        var ways = section("Payment methods");
-        ways.getByLabel("transfer").first().check();
-        ways.locator("[name=bank]").fill("Vine Bank");
-        ways.getByLabel("IBAN").fill("DE89 3704 0044 0532 0130 01");
-        ways.getByLabel("Account holder").fill("Cave");
+        var methods = section("Payment methods");
+        methods.getByLabel("transfer").first().check();
+        methods.locator("[name=bank]").fill("Vine Bank");
+        methods.getByLabel("IBAN").fill("DE89 3704 0044 0532 0130 01");
+        methods.getByLabel("Account holder").fill("Cave");
 
-        button(ways, "Save").click();
+        button(methods, "Save").click();
 
-        assertThat(ways.getByLabel("IBAN"))
+        assertThat(methods.getByLabel("IBAN"))
                 .hasAccessibleDescription(Pattern.compile("IBAN is not valid"));
         assertThat(settings().toString()).doesNotContain("DE89");
     }

@@ -26,7 +26,7 @@ public final class BankStatement {
         this.account =
                 shop.merchant()
                         .read("/api/settings")
-                        .at("/settings/waysToPay/account/number")
+                        .at("/settings/paymentMethods/account/number")
                         .asString();
     }
 

@@ -206,12 +206,12 @@ public final class Merchant {
 
     /// Offers payment at pick-up and by transfer, besides cards.
     public void offerAllPaymentMethods() {
-        var ways = List.of("PROVIDER", "AT_PICKUP", "TRANSFER");
+        var methods = List.of("PROVIDER", "AT_PICKUP", "TRANSFER");
         changeSettings(
-                "waysToPay",
+                "paymentMethods",
                 section -> {
                     var offered = section.putArray("offered");
-                    ways.forEach(way -> offered.addObject().put("way", way));
+                    methods.forEach(method -> offered.addObject().put("method", method));
                     section.putObject("account")
                             .put("bank", "Example Bank")
                             .put("number", "000-000-000000")

@@ -172,7 +172,7 @@ final class CustomerActions {
 
     private static void choose(Turn turn) {
         var place = turn.oneOf(List.of(Place.values()));
-        if (turn.change(it -> it.fulfilment().choose(place.way))
+        if (turn.change(it -> it.fulfilment().choose(place.fulfilment))
                 instanceof FulfilmentRules.Outcome.Done) {
             turn.tell("%s chooses %s for %s.", turn.notes().customer, place, turn.notes());
         }
@@ -225,7 +225,7 @@ final class CustomerActions {
 
     private static void changeAddress(Turn turn) {
         var place = turn.oneOf(Place.ADDRESSES);
-        var wanted = place.way.withNote("Ring " + turn.between(2, 9) + " times");
+        var wanted = place.fulfilment.withNote("Ring " + turn.between(2, 9) + " times");
         if (turn.change(it -> it.box().changeAddress(wanted, false))
                 instanceof FulfilmentRules.Outcome.Done) {
             turn.tell(

@@ -438,9 +438,9 @@ final class MerchantLaws {
     /// Gifts of the shop do not follow from the goods, so a box with one has no twin.
     private void itsTwinCostsTheSame(BoxOfGoods box) {
         var first = box.orders().getFirst();
-        boolean hasOnlyOneWay =
+        boolean hasOnlyOneMethod =
                 box.orders().size() == 1 && first.kept().equals(first.notes().ordered);
-        if (hasOnlyOneWay
+        if (hasOnlyOneMethod
                 || box.sum(it -> it.goodwill) > 0
                 || isDeliveryOnTheShop(box)
                 || !isBooked(box)) {

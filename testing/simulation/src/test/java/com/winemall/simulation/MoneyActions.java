@@ -101,7 +101,7 @@ final class MoneyActions {
                         method,
                         TIME_TO_PAY,
                         CODE,
-                        turn.chance(50) ? place.way : null,
+                        turn.chance(50) ? place.fulfilment : null,
                         null,
                         null,
                         null);

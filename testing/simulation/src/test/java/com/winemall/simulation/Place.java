@@ -55,13 +55,13 @@ enum Place {
     static final long COST_MAX = 14_000;
 
     @SuppressWarnings("ImmutableEnumChecker")
-    final Fulfilment way;
+    final Fulfilment fulfilment;
 
     private final String label;
 
-    Place(String label, Fulfilment way) {
+    Place(String label, Fulfilment fulfilment) {
         this.label = label;
-        this.way = way;
+        this.fulfilment = fulfilment;
     }
 
     /// These zones differ from the mainland only in their VAT.
@@ -72,7 +72,7 @@ enum Place {
 
     /// Returns the country whose VAT applies.
     String country() {
-        return way.address() == null ? "KR" : way.address().country();
+        return fulfilment.address() == null ? "KR" : fulfilment.address().country();
     }
 
     BigDecimal vatPercent() {
@@ -86,7 +86,7 @@ enum Place {
     static Place of(Order order) {
         var address = order.fulfilment() == null ? null : order.fulfilment().address();
         return Stream.of(values())
-                .filter(it -> Objects.equals(it.way.address(), address))
+                .filter(it -> Objects.equals(it.fulfilment.address(), address))
                 .findAny()
                 .orElseThrow();
     }

@@ -96,12 +96,12 @@ final class SimulatedProvider {
             network.tell("LOST on its way to the provider");
             return;
         }
-        var way =
+        var latency =
                 network.happens(12)
                         ? network.some(90_000)
                         : network.some(network.isTroubled() ? 300 : 30);
         network.after(
-                way.plus(delay),
+                latency.plus(delay),
                 () -> {
                     var answer = serve(request);
                     network.tell("provider answers", answer);

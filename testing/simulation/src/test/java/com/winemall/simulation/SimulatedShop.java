@@ -154,7 +154,7 @@ final class SimulatedShop {
                                 null,
                                 null,
                                 staff),
-                        place.way,
+                        place.fulfilment,
                         orders.times(),
                         now());
         run(orders.place(order));

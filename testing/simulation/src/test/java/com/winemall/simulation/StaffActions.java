@@ -130,7 +130,7 @@ final class StaffActions {
     private static void redirect(Turn turn) {
         var place = turn.oneOf(Place.ADDRESSES);
         if (place != Place.of(turn.order())
-                && turn.change(it -> it.box().changeAddress(place.way, true))
+                && turn.change(it -> it.box().changeAddress(place.fulfilment, true))
                         instanceof FulfilmentRules.Outcome.Done) {
             turn.tell("Staff change the address of %s, for %s.", turn.notes(), place);
         }
@@ -320,7 +320,7 @@ final class StaffActions {
         var notes = turn.notes();
         var place =
                 Place.of(turn.order()) == Place.STORE ? turn.oneOf(Place.ADDRESSES) : Place.STORE;
-        if (turn.change(it -> it.fulfilment().switchTo(place.way)) instanceof Done) {
+        if (turn.change(it -> it.fulfilment().switchTo(place.fulfilment)) instanceof Done) {
             turn.tell("The office switches %s to %s.", notes, place);
             turn.shop().boxOf(notes).forEach(it -> it.paidFor = Place.STORE);
             notes.promisedUntil.remove(READY);

@@ -122,7 +122,7 @@ final class UnfinishedWork {
         var order = shop.order(customer, wine, 1, Map.of("fulfilment", ShopCalls.DELIVERY));
         var chosen =
                 client.put(
-                        order + "/way-to-pay", customer.accessToken(), Map.of("way", "TRANSFER"));
+                        order + "/payment-method", customer.accessToken(), Map.of("method", "TRANSFER"));
         long total = chosen.expect(200).body().get("total").asLong();
         recordTransfer(order, total / 2);
         return () -> {
@@ -136,15 +136,15 @@ final class UnfinishedWork {
 
     private void offerTransfers() {
         var settings = shop.get("/api/settings").get("settings");
-        var methods = (ObjectNode) settings.get("waysToPay");
+        var methods = (ObjectNode) settings.get("paymentMethods");
         var offered = methods.putArray("offered");
-        Stream.of("PROVIDER", "TRANSFER").forEach(way -> offered.addObject().put("way", way));
+        Stream.of("PROVIDER", "TRANSFER").forEach(method -> offered.addObject().put("method", method));
         methods.putObject("account")
                 .put("bank", "Example Bank")
                 .put("number", "000-000-000000")
                 .put("holder", "WineMall");
         var change = Map.of("basedOn", settings.get("version"), "value", methods);
-        client.put("/api/settings/ways-to-pay", shop.admin(), change).expect(200);
+        client.put("/api/settings/payment-methods", shop.admin(), change).expect(200);
     }
 
     private void recordTransfer(String order, long amount) {

@@ -129,7 +129,7 @@ class AdministratorSafeguardsIT {
                 "lost role",
                 "deletion"
             })
-    void a_recovery_ends_recent_keys_and_invitations_and_names_the_keys_that_stay(String way) {
+    void a_recovery_ends_recent_keys_and_invitations_and_names_the_keys_that_stay(String method) {
         var oldName = "Till " + UUID.randomUUID();
         var old = createKey(oldName, logIn()).text("key");
         clock.advance(Duration.ofDays(7));
@@ -139,7 +139,7 @@ class AdministratorSafeguardsIT {
         var accomplice = api.aMember();
         invite(accomplice.email(), "ADMIN", logIn());
 
-        assertThat(recover(way).status()).isIn(200, 204);
+        assertThat(recover(method).status()).isIn(200, 204);
 
         assertThat(api.isRevoked(token)).isTrue();
         assertThat(exchange(intruders).body()).isEqualTo("{}");
@@ -154,10 +154,10 @@ class AdministratorSafeguardsIT {
                 .doesNotContain("Backup");
     }
 
-    private Api.Answer recover(String way) {
+    private Api.Answer recover(String method) {
         var newPassword = "another horse staple";
         var colleague = bearer(api.administratorToken());
-        return switch (way) {
+        return switch (method) {
             case "new password" ->
                     api.patch(
                             "/api/users/me",

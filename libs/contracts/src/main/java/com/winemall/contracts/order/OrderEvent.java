@@ -95,12 +95,12 @@ public sealed interface OrderEvent extends Message {
     /// @param code the pick-up code shown by the customer at the counter; it and the store are
     ///   absent for a transfer
     /// @param lines the reserved lines
-    @WireName("WayToPayChosen")
+    @WireName("PaymentMethodChosen")
     record PaymentMethodChosen(
             OrderId orderId,
             long version,
             CustomerId customerId,
-            PaymentMethod way,
+            PaymentMethod method,
             long amount,
             Instant paymentDueAt,
             @Nullable String code,
@@ -129,7 +129,7 @@ public sealed interface OrderEvent extends Message {
             OrderId orderId,
             long version,
             CustomerId customerId,
-            PaymentMethod way,
+            PaymentMethod method,
             long amount,
             @Nullable Instant paymentDueAt,
             @Nullable String code,

@@ -297,7 +297,7 @@ final class Timeline {
             }
             case OrderEvent.PaymentMethodChosen it ->
                     tell(
-                            it.way() == PaymentMethod.TRANSFER
+                            it.method() == PaymentMethod.TRANSFER
                                     ? TimelineCode.PAY_BY_TRANSFER_CHOSEN
                                     : TimelineCode.PAY_AT_PICKUP_CHOSEN,
                             it.amount(),

@@ -143,7 +143,7 @@ class OrderAudit {
                        || coalesce(payment.amount, 0) || ', set off ' || set_off || ', balance '
                        || money_balance
                 from customer_order checked
-                left join payment on payment.order_id = checked.id and way <> 'PROVIDER'
+                left join payment on payment.order_id = checked.id and method <> 'PROVIDER'
                                  and captured_at is not null
                 cross join lateral (
                     select coalesce(sum(case kind when 'RECEIVED' then amount else -amount end), 0)

@@ -7,7 +7,6 @@ import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Titled;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param customers the sales by customer
 /// @param sales the revenue by release, ballot or allocation
 /// @param outsideSales the catalogue orders, which add up to the total with `sales`
-/// @param ways the sales by payment method, for methods with transactions
+/// @param methods the sales by payment method, for methods with transactions
 /// @param days the sales for each day of the period
 /// @param counts the row counts before the limit is applied
 record SalesReport(
@@ -41,7 +40,7 @@ record SalesReport(
         List<CustomerSales> customers,
         List<SaleEarnings> sales,
         SalesFigures outsideSales,
-        List<PaymentMethodSales> ways,
+        List<PaymentMethodSales> methods,
         List<DaySales> days,
         ReportCounts counts) {
 
@@ -76,10 +75,9 @@ record SalesReport(
 
     /// The sales for one payment method.
     ///
-    /// @param way the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
+    /// @param method the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
     /// @param figures the sales totals
-    @Schema(name = "WaySales")
-    record PaymentMethodSales(PaymentMethod way, SalesFigures figures) {}
+    record PaymentMethodSales(PaymentMethod method, SalesFigures figures) {}
 
     /// The revenue of one release, ballot or allocation.
     ///

@@ -75,8 +75,8 @@ record SalesSheets(SalesReport report, Ledger ledger, StaffWorkbook file) {
         rowUnlessEmpty(report.outsideSales(), words.of("cell.otherOrders"), null);
 
         sheet("sheet.byMethod", PAYMENT_METHOD);
-        for (var it : report.ways()) {
-            row(it.figures(), words.of(it.way()));
+        for (var it : report.methods()) {
+            row(it.figures(), words.of(it.method()));
         }
 
         sheet("sheet.byDay", DAY);

@@ -91,7 +91,7 @@ public class MoneyMovementRepository {
             select customer_order.id, customer_id, sale_id, customer_order.status, lines,
                    subtotal, discount, delivery_cost, kept_for_box, vat_percent, vat_zone is not null as has_zone_vat,
                    is_export, captured_at, %s as paid,
-                   case when way = 'PROVIDER' then reference end as reference, way,
+                   case when method = 'PROVIDER' then reference end as reference, method,
                    coalesce(fulfilment -> 'address' ->> 'country', erased_country) as country,
                    (select jsonb_agg(jsonb_build_object('before', bill_before, 'after', bill_after,
                                                         'amount', amount)
@@ -115,7 +115,7 @@ public class MoneyMovementRepository {
                    (bill ->> 'subtotal')::bigint, (bill ->> 'discount')::bigint,
                    (bill ->> 'deliveryCost')::bigint, 0,
                    withdrawn.vat_percent, withdrawn.vat_zone is not null, withdrawn.is_export,
-                   paid_at, amount, null, way, country, null,
+                   paid_at, amount, null, method, country, null,
                    (select jsonb_agg(to_jsonb(entry) - 'number' order by number nulls last)
                     from (%s
                           union all
@@ -148,7 +148,7 @@ public class MoneyMovementRepository {
                 union all
                 select refund.since, 'REFUND', order_id, null, -refund.amount, settled_by, settlement
                 from refund join payment using (order_id)
-                where state = 'SETTLED' and way <> 'PROVIDER') as recorded
+                where state = 'SETTLED' and method <> 'PROVIDER') as recorded
             left join payment on payment.order_id = recorded.order_id
             where %s and coalesce(test = :test, true)
             order by at, recorded.order_id
@@ -243,7 +243,7 @@ public class MoneyMovementRepository {
                 instantOrNull(row, "captured_at"),
                 row.getLong("paid"),
                 row.getString("reference"),
-                PaymentMethod.valueOf(row.getString("way")),
+                PaymentMethod.valueOf(row.getString("method")),
                 listOf(row.getString("reductions"), PaidOrder.Adjusted[].class),
                 listOf(row.getString("entries"), EntryRow[].class).stream()
                         .map(EntryRow::entry)

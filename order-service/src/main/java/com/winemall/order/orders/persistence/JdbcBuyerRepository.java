@@ -28,7 +28,7 @@ class JdbcBuyerRepository implements BuyerRepository {
             select customer_id, payment.test, sum(kept) as spent, count(*) as orders,
                    max(placed_at) as last_order_at
             from customer_order
-            cross join lateral (select test, amount, refunded, way, captured_at from payment
+            cross join lateral (select test, amount, refunded, method, captured_at from payment
                                 where order_id = customer_order.id offset 0) as payment
             left join (select order_id, sum(amount) as amount from dispute
                        where status = 'LOST' group by order_id) as lost on lost.order_id = customer_order.id
@@ -36,7 +36,7 @@ class JdbcBuyerRepository implements BuyerRepository {
                 0, payment.amount - payment.refunded - coalesce(lost.amount, 0)) as kept
             where %s and kept > 0
               and customer_order.status in ('PREPARING', 'SHIPPING', 'DELIVERED', 'READY', 'COLLECTED')
-              and (money_balance >= 0 or way = 'PROVIDER')
+              and (money_balance >= 0 or method = 'PROVIDER')
               and not exists (select from former_customer where customer_id = customer_order.customer_id)
             group by customer_id, payment.test
             """;

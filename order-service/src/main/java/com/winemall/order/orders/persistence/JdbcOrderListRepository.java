@@ -253,7 +253,7 @@ class JdbcOrderListRepository implements OrderListRepository {
                 };
         return method == null
                 ? isOpen
-                : isOpen + " and direct_payment ->> 'way' = '" + method + "'";
+                : isOpen + " and direct_payment ->> 'method' = '" + method + "'";
     }
 
     @Override

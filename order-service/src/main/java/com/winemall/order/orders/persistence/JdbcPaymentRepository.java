@@ -117,7 +117,7 @@ select exists (select 1 from payment
     public List<UnderWay> underWay() {
         return jdbc.sql(
                         """
-                        select case way when 'PROVIDER' then status else 'RETURNING' end as status,
+                        select case method when 'PROVIDER' then status else 'RETURNING' end as status,
                                count(*) as payments,
                                count(*) filter (where failures > 0) as unanswered,
                                min(updated_at) as oldest

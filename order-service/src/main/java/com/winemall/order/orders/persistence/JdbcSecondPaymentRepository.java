@@ -16,7 +16,7 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
     /// If the offline payment is withdrawn before the refund, the charge is no longer a second
     /// payment, but the order's own attempt.
     private static final String LISTED =
-            "from second_payment join payment using (order_id) where way <> 'PROVIDER' or not is_left";
+            "from second_payment join payment using (order_id) where method <> 'PROVIDER' or not is_left";
 
     private final JdbcClient jdbc;
 

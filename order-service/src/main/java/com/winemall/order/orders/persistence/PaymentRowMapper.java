@@ -40,7 +40,7 @@ final class PaymentRowMapper {
                             column("refunded", "bigint", Payment::refunded),
                             column("reference", "text", Payment::reference),
                             column("test", "boolean", Payment::test),
-                            column("way", "text", Payment::method)));
+                            column("method", "text", Payment::method)));
 
     static final String COLUMNS = TABLE.names();
 
@@ -63,6 +63,6 @@ final class PaymentRowMapper {
                 row.getLong("refunded"),
                 row.getString("reference"),
                 row.getBoolean("test"),
-                PaymentMethod.valueOf(row.getString("way")));
+                PaymentMethod.valueOf(row.getString("method")));
     }
 }

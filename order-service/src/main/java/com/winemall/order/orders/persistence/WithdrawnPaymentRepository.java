@@ -24,7 +24,7 @@ class WithdrawnPaymentRepository implements OrderBatchListener {
                             column("paid_at", "timestamptz", WithdrawnPayment::paidAt),
                             column("withdrawn_at", "timestamptz", WithdrawnPayment::withdrawnAt),
                             column("amount", "bigint", WithdrawnPayment::amount),
-                            column("way", "text", WithdrawnPayment::method),
+                            column("method", "text", WithdrawnPayment::method),
                             column(
                                     "bill",
                                     "jsonb",

@@ -25,7 +25,6 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -94,7 +93,7 @@ class OfflinePaymentController {
                     The order's customer or `SUPPORT` selects `AT_PICKUP` or `TRANSFER`, and the
                     order stays `NOTPAYED`. With `AT_PICKUP`, the customer gets a `pickupCode` and
                     the order cannot be shipped. Group restrictions and limits do not apply to
-                    `SUPPORT`. After five selections, fails with `WAY_NOT_OFFERED`.
+                    `SUPPORT`. After five selections, fails with `PAYMENT_METHOD_NOT_OFFERED`.
 
                     Only the first selection moves `paymentDueAt`, and later extension requests are
                     rejected. Returns 503 until the stock reservation has been extended. The first
@@ -117,12 +116,12 @@ class OfflinePaymentController {
         "409 SHOP_CLOSED",
         "409 TOTAL_ROSE",
         "409 UNPAID_LIMIT_REACHED",
-        "409 WAY_NOT_OFFERED",
+        "409 PAYMENT_METHOD_NOT_OFFERED",
         "410 PAYMENT_WINDOW_CLOSED",
         "503 PAYMENT_UNAVAILABLE",
         "503 SELLING_STOPPED"
     })
-    @PutMapping("/api/orders/{id}/way-to-pay")
+    @PutMapping("/api/orders/{id}/payment-method")
     OrderView choose(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentMethodChoice body) {
         dataLossGate.requireSelling();
@@ -141,14 +140,14 @@ class OfflinePaymentController {
     }
 
     private Choice choiceOf(PaymentMethodChoice body) {
-        if (body.way() == PaymentMethod.PROVIDER) {
-            throw ProblemException.invalid("way", "must be AT_PICKUP or TRANSFER");
+        if (body.method() == PaymentMethod.PROVIDER) {
+            throw ProblemException.invalid("method", "must be AT_PICKUP or TRANSFER");
         }
         var terms = termsVersions.resolve(body.termsVersion());
         var current = settings.get();
         return new Choice(
-                body.way(),
-                shop.get().paymentMethods().timeFor(body.way()),
+                body.method(),
+                shop.get().paymentMethods().timeFor(body.method()),
                 PickupCodeGenerator.next(),
                 body.fulfilment() == null
                         ? null
@@ -204,16 +203,15 @@ class OfflinePaymentController {
 
     /// A request to pay an order at pick-up or by bank transfer.
     ///
-    /// @param way the offline payment method: `AT_PICKUP` or `TRANSFER`
+    /// @param method the offline payment method: `AT_PICKUP` or `TRANSFER`
     /// @param fulfilment a pick-up or delivery choice to save in the same request
     /// @param termsVersion the version of the terms of sale shown to the customer, for an order
     ///   created without a checkout
     /// @param confirmedAge the minimum age that the customer confirmed, in years
     /// @param shownTotal the total that the customer agreed to, in minor units of the shop's
     ///   currency
-    @Schema(name = "WayChoice")
     record PaymentMethodChoice(
-            @NotNull PaymentMethod way,
+            @NotNull PaymentMethod method,
             @Nullable @Valid NewFulfilment fulfilment,
             @Nullable @Size(min = 1, max = 40) String termsVersion,
             @Nullable @Min(18) @Max(25) Integer confirmedAge,

@@ -184,7 +184,7 @@ public record OrderView(
 
     /// An order's offline payment: at pick-up or by bank transfer.
     ///
-    /// @param way the offline payment method
+    /// @param method the offline payment method
     /// @param received the amount recorded, less repaid overpayments, in minor units of the shop's
     ///   currency
     /// @param missing the outstanding balance, in minor units of the shop's currency
@@ -195,7 +195,7 @@ public record OrderView(
     /// @param reinstatedAs the ID of the order that this expired order's payment moved to
     @Schema(name = "DirectPayment")
     public record OfflinePaymentView(
-            PaymentMethod way,
+            PaymentMethod method,
             long received,
             long missing,
             long surplus,

@@ -3,7 +3,6 @@ package com.winemall.order.orders.web;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.starter.web.ProblemException;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
@@ -13,12 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A payment method to offer in the shop or in a sale.
 ///
-/// @param way the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
+/// @param method the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
 /// @param groupIds the IDs of the customer groups that can use the method; absent or empty for all
 ///   customers
-@Schema(name = "WayForm")
 public record PaymentMethodForm(
-        @NotNull PaymentMethod way, @Nullable @Size(max = 50) List<@NotNull UUID> groupIds) {
+        @NotNull PaymentMethod method, @Nullable @Size(max = 50) List<@NotNull UUID> groupIds) {
 
     /// @throws ProblemException if a method is named twice, or all methods are limited to groups
     public static List<OfferedMethod> offered(String field, List<PaymentMethodForm> forms) {
@@ -26,7 +24,7 @@ public record PaymentMethodForm(
                 forms.stream()
                         .map(it ->
                                 new OfferedMethod(
-                                        it.way, Objects.requireNonNullElse(it.groupIds, List.of())))
+                                        it.method, Objects.requireNonNullElse(it.groupIds, List.of())))
                         .toList();
         if (offered.stream().map(OfferedMethod::method).distinct().count() < offered.size()) {
             throw ProblemException.invalid(field, "must name each payment method once");

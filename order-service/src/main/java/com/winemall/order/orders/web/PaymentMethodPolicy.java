@@ -43,7 +43,7 @@ public class PaymentMethodPolicy {
         return settings.get().paymentMethodsFor(groups, methodsOfSale(order), provider.isSetUp());
     }
 
-    /// @throws ProblemException `WAY_NOT_OFFERED`
+    /// @throws ProblemException `PAYMENT_METHOD_NOT_OFFERED`
     public void require(PaymentMethod method, Order order, Set<CustomerGroupId> groups) {
         requireAmong(of(order, groups), method);
     }
@@ -51,9 +51,9 @@ public class PaymentMethodPolicy {
     private static void requireAmong(Set<PaymentMethod> offered, PaymentMethod method) {
         if (!offered.contains(method)) {
             throw new ProblemException(
-                    OrderProblem.WAY_NOT_OFFERED,
+                    OrderProblem.PAYMENT_METHOD_NOT_OFFERED,
                     "Choose among " + offered,
-                    Map.of("ways", offered));
+                    Map.of("methods", offered));
         }
     }
 

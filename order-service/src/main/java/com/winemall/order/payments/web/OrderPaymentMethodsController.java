@@ -13,7 +13,6 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.pictures.QrCode;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
@@ -28,7 +27,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-@Tag(name = "OrderWays")
+@Tag(name = "OrderPaymentMethods")
 class OrderPaymentMethodsController {
 
     private final OrderRepository orders;
@@ -59,10 +58,10 @@ class OrderPaymentMethodsController {
     @PermitAll
     @GetMapping("/api/checkout")
     CheckoutOptions checkoutOptions(@Nullable Caller caller) {
-        var ways = offered.ofShop(caller == null ? Set.of() : caller.groups());
+        var methods = offered.ofShop(caller == null ? Set.of() : caller.groups());
         return new CheckoutOptions(
                 orderSettings.get().fulfilment().openStores(),
-                ways.stream().map(this::withTime).toList());
+                methods.stream().map(this::withTime).toList());
     }
 
     /// @param id the order ID
@@ -71,8 +70,8 @@ class OrderPaymentMethodsController {
             description =
                     """
                     Returns the methods that the shop and the order's sale offer to the customer,
-                    with their payment windows. Using any other method fails with `WAY_NOT_OFFERED`
-                    and the allowed `ways`.
+                    with their payment windows. Using any other method fails with `PAYMENT_METHOD_NOT_OFFERED`
+                    and the allowed `methods`.
 
                     If bank transfer is offered or selected, the response includes the `account` and
                     the `reference` to quote: an ISO 11649 creditor reference, or the order number
@@ -82,16 +81,16 @@ class OrderPaymentMethodsController {
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 ORDER_NOT_FOUND")
-    @GetMapping("/api/orders/{id}/ways-to-pay")
+    @GetMapping("/api/orders/{id}/payment-methods")
     OrderPaymentMethods list(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomer(orders, caller, id);
-        var ways = offered.of(order, caller.groups());
-        var withTimes = ways.stream().map(this::withTime).toList();
+        var methods = offered.of(order, caller.groups());
+        var withTimes = methods.stream().map(this::withTime).toList();
         var chosen = order.offlinePayment();
         boolean isByTransfer = chosen != null && chosen.method() == PaymentMethod.TRANSFER;
         var shop = settings.get();
         var account = shop.paymentMethods().account();
-        if (account == null || !(isByTransfer || ways.contains(PaymentMethod.TRANSFER))) {
+        if (account == null || !(isByTransfer || methods.contains(PaymentMethod.TRANSFER))) {
             return OrderPaymentMethods.withoutTransfer(withTimes);
         }
         var transfer = new TransferInstructions(account, shop.currency(), order.id());
@@ -108,36 +107,35 @@ class OrderPaymentMethodsController {
                 .orElse(null);
     }
 
-    private OrderPaymentMethod withTime(PaymentMethod way) {
+    private OrderPaymentMethod withTime(PaymentMethod method) {
         return new OrderPaymentMethod(
-                way,
-                way == PaymentMethod.PROVIDER
+                method,
+                method == PaymentMethod.PROVIDER
                         ? null
-                        : settings.get().paymentMethods().timeFor(way));
+                        : settings.get().paymentMethods().timeFor(method));
     }
 
     /// The checkout options for a new order.
     ///
     /// @param stores the stores that accept pick-up orders
-    /// @param ways the payment methods available to the caller
-    record CheckoutOptions(List<Store> stores, List<OrderPaymentMethod> ways) {}
+    /// @param methods the payment methods available to the caller
+    record CheckoutOptions(List<Store> stores, List<OrderPaymentMethod> methods) {}
 
     /// An order's payment methods and bank transfer instructions.
     ///
-    /// @param ways the available payment methods
+    /// @param methods the available payment methods
     /// @param account the shop's bank account; present if bank transfer is offered or selected
     /// @param reference the payment reference to quote; present if bank transfer is offered or
     ///   selected
     /// @param qrCode the payment QR code; present while the order awaits a euro transfer to an IBAN
-    @Schema(name = "OrderWays")
     record OrderPaymentMethods(
-            List<OrderPaymentMethod> ways,
+            List<OrderPaymentMethod> methods,
             @Nullable BankAccount account,
             @Nullable String reference,
             @Nullable PaymentQrCode qrCode) {
 
-        static OrderPaymentMethods withoutTransfer(List<OrderPaymentMethod> ways) {
-            return new OrderPaymentMethods(ways, null, null, null);
+        static OrderPaymentMethods withoutTransfer(List<OrderPaymentMethod> methods) {
+            return new OrderPaymentMethods(methods, null, null, null);
         }
     }
 
@@ -149,9 +147,8 @@ class OrderPaymentMethodsController {
 
     /// An available payment method.
     ///
-    /// @param way the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
+    /// @param method the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
     /// @param within the method's payment window, as an ISO 8601 duration; absent if the order's
     ///   deadline is unchanged
-    @Schema(name = "OrderWay")
-    record OrderPaymentMethod(PaymentMethod way, @Nullable Duration within) {}
+    record OrderPaymentMethod(PaymentMethod method, @Nullable Duration within) {}
 }

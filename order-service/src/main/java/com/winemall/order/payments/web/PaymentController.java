@@ -116,7 +116,7 @@ class PaymentController {
         "409 NOT_PAYABLE",
         "409 PAYMENTS_NOT_SET_UP",
         "409 TOTAL_ROSE",
-        "409 WAY_NOT_OFFERED",
+        "409 PAYMENT_METHOD_NOT_OFFERED",
         "410 PAYMENT_WINDOW_CLOSED",
         "503 PAYMENT_UNAVAILABLE",
         "503 SELLING_STOPPED"
@@ -208,7 +208,7 @@ class PaymentController {
         "409 NOT_PAYABLE",
         "409 PAYMENTS_NOT_SET_UP",
         "409 TOTAL_ROSE",
-        "409 WAY_NOT_OFFERED",
+        "409 PAYMENT_METHOD_NOT_OFFERED",
         "410 PAYMENT_WINDOW_CLOSED",
         "503 PAYMENT_UNAVAILABLE",
         "503 SELLING_STOPPED"

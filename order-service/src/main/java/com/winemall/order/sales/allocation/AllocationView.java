@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// @param endsAt when the sale ends
 /// @param leftover the destination of the allocation's unclaimed units
 /// @param message the merchant's offer message
-/// @param waysToPay the accepted payment methods; defaults to the shop's methods
+/// @param paymentMethods the accepted payment methods; defaults to the shop's methods
 /// @param status the allocation status. `ALLOTTING`: reserving stock. `SHORT`: insufficient stock.
 ///   `SCHEDULED`: offers not yet sent. `GRANTING`: filling allocation requests. `KEPT`: leftover
 ///   units await a staff decision. `RETURNING`: releasing leftover units
@@ -47,7 +47,7 @@ record AllocationView(
         Instant endsAt,
         Leftover leftover,
         @Nullable String message,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedMethod> waysToPay,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedMethod> paymentMethods,
         AllocationStatus status,
         @Nullable Integer available,
         @Nullable AllocationTotals totals,

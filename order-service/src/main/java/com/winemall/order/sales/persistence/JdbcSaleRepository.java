@@ -47,7 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
 class JdbcSaleRepository implements SaleRepository {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final TypeReference<List<OfferedMethod>> WAYS = new TypeReference<>() {};
+    private static final TypeReference<List<OfferedMethod>> METHODS = new TypeReference<>() {};
     private static final TypeReference<List<Tier>> TIERS = new TypeReference<>() {};
 
     private static final SqlTable<Sale> TABLE =
@@ -84,7 +84,7 @@ class JdbcSaleRepository implements SaleRepository {
                                     "payment_window_seconds",
                                     "bigint",
                                     it -> seconds(it.plan().paymentWindow())),
-                            column("ways_to_pay", "jsonb", it -> json(it.plan().paymentMethods())),
+                            column("payment_methods", "jsonb", it -> json(it.plan().paymentMethods())),
                             column(
                                     "lottery_seconds",
                                     "bigint",
@@ -437,7 +437,7 @@ class JdbcSaleRepository implements SaleRepository {
                         window == null ? null : Duration.ofSeconds(window),
                         safeguards(row),
                         row.getString("offer_message"),
-                        list(row.getString("ways_to_pay"), WAYS),
+                        list(row.getString("payment_methods"), METHODS),
                         row.getInt("minimum_bottles"),
                         ballot == null ? null : JSON.readValue(ballot, BallotTerms.class)),
                 title == null ? null : JSON.readValue(title, LocalizedText.class),

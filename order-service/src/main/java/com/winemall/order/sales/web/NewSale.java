@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 /// @param ballot the schedule and rules; ballots only
 /// @param leftover the destination of the allocation's unclaimed units
 /// @param message the message included in offers; allocations only
-/// @param waysToPay the accepted payment methods; defaults to the shop's methods
+/// @param paymentMethods the accepted payment methods; defaults to the shop's methods
 /// @param story the sale's promotional text and image
 @WineOrItems
 record NewSale(
@@ -75,7 +75,7 @@ record NewSale(
         @Nullable @Valid BallotForm ballot,
         @Nullable @Valid Leftover leftover,
         @Nullable @Size(max = SalePlan.MESSAGE_LENGTH_MAX) String message,
-        @Nullable List<@Valid @NotNull PaymentMethodForm> waysToPay,
+        @Nullable List<@Valid @NotNull PaymentMethodForm> paymentMethods,
         @Nullable @Valid StoryForm story) {
 
     static final long PRICE_MAX = 1_000_000_000_000L;
@@ -224,7 +224,7 @@ record NewSale(
                 paymentWindow,
                 Objects.requireNonNullElse(safeguards, Safeguards.NONE),
                 message,
-                waysToPay == null ? List.of() : PaymentMethodForm.offered("waysToPay", waysToPay),
+                paymentMethods == null ? List.of() : PaymentMethodForm.offered("paymentMethods", paymentMethods),
                 Objects.requireNonNullElse(minimumBottles, 0),
                 ballot == null ? null : ballot.terms(beacon));
     }

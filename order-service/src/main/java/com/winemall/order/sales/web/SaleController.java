@@ -111,7 +111,7 @@ class SaleController {
                       ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an
                       hour or more that would end between 22:00 and 9:00 ends at 9:00.
                     - `story` has the same format as in `PUT /api/sales/{id}/story`.
-                    - `waysToPay` restricts the shop's payment methods, unless that would leave a
+                    - `paymentMethods` restricts the shop's payment methods, unless that would leave a
                       customer with none.
                     - `safeguards` protect against bots. `lotteryWindow` ranges from `PT1S` (the
                       default) to `PT10M`. `confirmedBefore` admits accounts whose email address was
@@ -246,9 +246,9 @@ class SaleController {
                     """
                     All fields can be updated until 5 s before the start, or before the lottery
                     opens if its window is longer than the default. After that, only `endsAt`,
-                    `paymentWindow`, `waysToPay` and `quantity` can change. Added units go to the
+                    `paymentWindow`, `paymentMethods` and `quantity` can change. Added units go to the
                     waitlist first, and removed units return to stock. Send `null` to clear `price`,
-                    `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `waysToPay`.
+                    `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `paymentMethods`.
                     `ballot` is replaced as a whole.
 
                     - `WRONG_STATUS`: includes `saleStatus`.

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /// @param safeguards the bot protection settings, replaced as a whole; null removes them
 /// @param ballot the ballot's schedule and rules, replaced as a whole
 /// @param message the message in an allocation's future offers; null removes it
-/// @param waysToPay the accepted payment methods; null resets them to the shop's methods
+/// @param paymentMethods the accepted payment methods; null resets them to the shop's methods
 @SuppressWarnings("NullableOptional") // null: unchanged
 record SalePatch(
         @Nullable
@@ -69,7 +69,7 @@ record SalePatch(
         @Nullable Optional<Safeguards> safeguards,
         @Nullable @Valid BallotForm ballot,
         @Nullable Optional<@Size(max = SalePlan.MESSAGE_LENGTH_MAX) String> message,
-        @Nullable Optional<List<@Valid @NotNull PaymentMethodForm>> waysToPay)
+        @Nullable Optional<List<@Valid @NotNull PaymentMethodForm>> paymentMethods)
         implements Patch {
 
     /// Returns the plan of each item that the offer is to have.
@@ -118,9 +118,9 @@ record SalePatch(
                 paymentWindow == null ? plan.paymentWindow() : paymentWindow.orElse(null),
                 safeguards == null ? plan.safeguards() : safeguards.orElse(Safeguards.NONE),
                 message == null ? plan.message() : message.orElse(null),
-                waysToPay == null
+                paymentMethods == null
                         ? plan.paymentMethods()
-                        : PaymentMethodForm.offered("waysToPay", waysToPay.orElse(List.of())),
+                        : PaymentMethodForm.offered("paymentMethods", paymentMethods.orElse(List.of())),
                 minimumBottles == null ? plan.minimumBottles() : minimumBottles.orElse(0),
                 ballot == null ? plan.ballot() : ballot.terms(beacon));
     }

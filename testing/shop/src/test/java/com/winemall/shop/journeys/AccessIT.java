@@ -18,12 +18,12 @@ class AccessIT extends Journey {
         var stolen = merchant.login().token();
         shop.advanceClock(Duration.ofMinutes(6));
         var settings = merchant.read("/api/settings").get("settings");
-        var ways = settings.get("waysToPay").asObject();
-        ways.putObject("account").put("bank", "Bank").put("number", number).put("holder", "Cave");
-        var edit = Map.of("basedOn", settings.get("version"), "value", ways);
+        var methods = settings.get("paymentMethods").asObject();
+        methods.putObject("account").put("bank", "Bank").put("number", number).put("holder", "Cave");
+        var edit = Map.of("basedOn", settings.get("version"), "value", methods);
 
-        var refusal = shop.gateway().put("/api/settings/ways-to-pay", stolen, edit);
-        merchant.changeSettings("waysToPay", section -> section.setAll(ways));
+        var refusal = shop.gateway().put("/api/settings/payment-methods", stolen, edit);
+        merchant.changeSettings("paymentMethods", section -> section.setAll(methods));
 
         assertThat(outcomeOf(refusal)).isEqualTo("INSUFFICIENT_USER_AUTHENTICATION");
         eventually()

@@ -235,7 +235,7 @@ class PayingIT extends Journey {
         var first = mailAbout(order, "PAYMENT_INSTRUCTIONS");
 
         merchant.changeSettings(
-                "waysToPay", it -> it.withObjectProperty("account").put("bank", "Other Bank"));
+                "paymentMethods", it -> it.withObjectProperty("account").put("bank", "Other Bank"));
         order.customer().awaitMails("PAYMENT_REQUEST_REVISED");
 
         var revised = mailAbout(order, "PAYMENT_REQUEST_REVISED");
@@ -277,7 +277,7 @@ class PayingIT extends Journey {
         merchant.offerAllPaymentMethods();
         var shopper = shop.newShopper();
         var order = shopper.order(wine, 1);
-        shopper.login().put(order.path() + "/way-to-pay", Map.of("way", "TRANSFER")).expect(200);
+        shopper.login().put(order.path() + "/payment-method", Map.of("method", "TRANSFER")).expect(200);
         shopper.awaitMails("PAYMENT_INSTRUCTIONS");
         return order;
     }

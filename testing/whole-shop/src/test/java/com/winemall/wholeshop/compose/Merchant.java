@@ -68,10 +68,10 @@ final class Merchant {
                         "businessNumber", "000-00-00000",
                         "mailOrderNumber", "2026-Seoul-0000"));
         save(
-                "ways-to-pay",
+                "payment-methods",
                 Map.of(
                         "offered",
-                        List.of(Map.of("way", "TRANSFER")),
+                        List.of(Map.of("method", "TRANSFER")),
                         "account",
                         Map.of("bank", "Bank", "number", "000-000", "holder", "Roe"),
                         "atPickupWithin",
@@ -108,7 +108,7 @@ final class Merchant {
         var path =
                 "/api/orders/" + post("/api/orders", order).expect(202).body().get("id").asString();
         awaitStatus(path, "NOTPAYED");
-        var chosen = shop.put(path + "/way-to-pay", token, Map.of("way", "TRANSFER")).expect(200);
+        var chosen = shop.put(path + "/payment-method", token, Map.of("method", "TRANSFER")).expect(200);
         var money =
                 Map.of(
                         "id",

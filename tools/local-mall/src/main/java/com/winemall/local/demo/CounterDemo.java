@@ -63,25 +63,25 @@ public final class CounterDemo extends Demo {
                         .expect(201)
                         .body();
         tillKey = key.get("key").asString();
-        var usualMethods = get("/api/settings").at("/settings/waysToPay");
+        var usualMethods = get("/api/settings").at("/settings/paymentMethods");
         try {
-            saveSettings("ways-to-pay", withPickup(usualMethods));
+            saveSettings("payment-methods", withPickup(usualMethods));
             theRush();
             theTillSellsWhatOrdersHold();
             customersCollect();
             countEverything();
         } finally {
-            saveSettings("ways-to-pay", usualMethods);
+            saveSettings("payment-methods", usualMethods);
             mall.delete("/api/keys/" + key.get("id").asString(), admin).expect(204);
         }
         return finish();
     }
 
-    private static JsonNode withPickup(JsonNode ways) {
-        var changed = (ObjectNode) ways.deepCopy();
+    private static JsonNode withPickup(JsonNode methods) {
+        var changed = (ObjectNode) methods.deepCopy();
         var offered = changed.putArray("offered");
-        for (var way : List.of("PROVIDER", "AT_PICKUP")) {
-            offered.addObject().put("way", way).putArray("groupIds");
+        for (var method : List.of("PROVIDER", "AT_PICKUP")) {
+            offered.addObject().put("method", method).putArray("groupIds");
         }
         return changed;
     }
@@ -138,7 +138,7 @@ public final class CounterDemo extends Demo {
         var placed = persist(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
         if (statusOf(placed).equals("NOTPAYED")) {
             // The choice is refused if the till has just sold this bottle.
-            persist(() -> mall.put(path + "/way-to-pay", token, Map.of("way", "AT_PICKUP")))
+            persist(() -> mall.put(path + "/payment-method", token, Map.of("method", "AT_PICKUP")))
                     .expect(200, 409, 410);
             choices.countDown();
         }

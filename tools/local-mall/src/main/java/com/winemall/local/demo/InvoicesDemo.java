@@ -58,9 +58,9 @@ public final class InvoicesDemo extends Demo {
         step("The merchant enables invoices and payment by bank transfer.");
         wine = new OfferClient(mall, admin).wine("Invoiced Cuvée", CUSTOMERS * BOTTLES_EACH);
         var usual = get("/api/settings").get("settings");
-        var methods = withTransfer(usual.get("waysToPay"));
+        var methods = withTransfer(usual.get("paymentMethods"));
         try {
-            saveSettings("ways-to-pay", methods);
+            saveSettings("payment-methods", methods);
             saveSettings("invoices", withInvoices(usual.get("invoices")));
             customersOrder();
             uploadTwice(
@@ -73,7 +73,7 @@ public final class InvoicesDemo extends Demo {
             countEverything();
         } finally {
             saveSettings("invoices", usual.get("invoices"));
-            saveSettings("ways-to-pay", usual.get("waysToPay"));
+            saveSettings("payment-methods", usual.get("paymentMethods"));
         }
         return finish();
     }
@@ -81,8 +81,8 @@ public final class InvoicesDemo extends Demo {
     private static JsonNode withTransfer(JsonNode methods) {
         var changed = (ObjectNode) methods.deepCopy();
         var offered = changed.putArray("offered");
-        for (var way : List.of("PROVIDER", "TRANSFER")) {
-            offered.addObject().put("way", way).putArray("groupIds");
+        for (var method : List.of("PROVIDER", "TRANSFER")) {
+            offered.addObject().put("method", method).putArray("groupIds");
         }
         if (!changed.hasNonNull("account")) {
             changed.putObject("account")
@@ -128,10 +128,10 @@ public final class InvoicesDemo extends Demo {
         var path = "/api/orders/" + id;
         persist(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
         var order =
-                persist(() -> mall.put(path + "/way-to-pay", token, Map.of("way", "TRANSFER")))
+                persist(() -> mall.put(path + "/payment-method", token, Map.of("method", "TRANSFER")))
                         .expect(200)
                         .body();
-        var reference = get(path + "/ways-to-pay", token).get("reference").asString();
+        var reference = get(path + "/payment-methods", token).get("reference").asString();
         transfersByOrder.put(
                 id, new Transfer(customer.name(), order.get("total").asLong(), reference));
     }

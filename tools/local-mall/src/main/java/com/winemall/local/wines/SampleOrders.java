@@ -46,9 +46,9 @@ public final class SampleOrders {
         var terms = mall.get("/api/shop", null).expect(200).body();
         return terms.get("open").asBoolean()
                 && terms.has("ageToConfirm")
-                && terms.path("waysToPay")
+                && terms.path("paymentMethods")
                         .valueStream()
-                        .anyMatch(way -> way.asString().equals("PROVIDER"));
+                        .anyMatch(method -> method.asString().equals("PROVIDER"));
     }
 
     /// Returns the customer's access token. On a retry, the account already exists.

@@ -1,6 +1,5 @@
 package com.winemall.order.orders.core.order;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.fulfilment.Pickup;
 import java.time.Instant;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param counter the pick-up that holds the counter code, until the order is ready or collected
 /// @param used how much of the money counts as the order's payment, in minor units
 public record OfflinePayment(
-        @JsonProperty("way") PaymentMethod method,
+        PaymentMethod method,
         int choices,
         Instant keptUntil,
         @Nullable Pickup counter,

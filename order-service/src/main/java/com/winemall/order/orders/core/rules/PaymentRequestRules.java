@@ -49,7 +49,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
         var told = before;
         for (var event : batch.events()) {
             if (event instanceof PaymentMethodChosen it && it.orderId().equals(order.id())) {
-                told = new PaymentRequest(it.way(), it.amount(), it.paymentDueAt());
+                told = new PaymentRequest(it.method(), it.amount(), it.paymentDueAt());
             }
         }
         return told;

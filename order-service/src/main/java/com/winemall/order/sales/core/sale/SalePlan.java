@@ -52,7 +52,7 @@ public record SalePlan(
         @Nullable Duration paymentWindow,
         @JsonIgnore Safeguards safeguards,
         @JsonIgnore @Nullable String message,
-        @JsonProperty("waysToPay") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
                 List<OfferedMethod> paymentMethods,
         @JsonIgnore int minimumBottles,
         @JsonIgnore @Nullable BallotTerms ballot) {

@@ -97,7 +97,7 @@ class FulfilmentRulesTest {
     }
 
     @Test
-    void an_order_takes_only_the_way_that_its_customer_has_chosen() {
+    void an_order_takes_only_the_method_that_its_customer_has_chosen() {
         assertThat(ready(anOrder(TO_ADDRESS).paid())).isInstanceOf(Outcome.NotForPickup.class);
         assertThat(ship(anOrder(IN_STORE).paid(), PARCEL))
                 .isInstanceOf(Outcome.NotForDelivery.class);

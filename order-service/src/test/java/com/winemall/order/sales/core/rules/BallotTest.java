@@ -805,14 +805,14 @@ class BallotTest {
 
         assertThat(worsenedBy(paidWithin(Duration.ofSeconds(5), online, forClub)))
                 .isEqualTo("paymentWindow");
-        assertThat(worsenedBy(paidWithin(Duration.ofHours(3), online))).isEqualTo("waysToPay");
+        assertThat(worsenedBy(paidWithin(Duration.ofHours(3), online))).isEqualTo("paymentMethods");
         assertThat(worsenedBy(promised.between(NOON, END.minusSeconds(1)))).isEqualTo("endsAt");
         assertThat(worsenedBy(promised.withQuantity(1))).isEqualTo("quantity");
         assertThat(offer.first().plan()).isEqualTo(promised);
 
         assertThat(replan(paidWithin(Duration.ofHours(4), online, forAll))).isEmpty();
         assertThat(worsenedBy(paidWithin(Duration.ofHours(4), online, forClub)))
-                .isEqualTo("waysToPay");
+                .isEqualTo("paymentMethods");
         assertThat(writeOff(1)).isEmpty();
         runTo(Step.LISTED);
         assertThat(tables.list.getLast())
@@ -821,7 +821,7 @@ class BallotTest {
                         json("'paymentSeconds':14400,'waysToPay':['PROVIDER','AT_PICKUP']"));
         assertThat(worsenedBy(offer.first().plan().withQuantity(1))).isEqualTo("quantity");
         assertThat(replan(paidWithin(null))).isEmpty();
-        assertThat(worsenedBy(paidWithin(null, online))).isEqualTo("waysToPay");
+        assertThat(worsenedBy(paidWithin(null, online))).isEqualTo("paymentMethods");
     }
 
     @Test
@@ -893,7 +893,7 @@ class BallotTest {
                                 ID, people.get(3), 0, "Rare", END, false, DRAW, TITLE));
     }
 
-    private SalePlan paidWithin(Duration window, OfferedMethod... ways) {
+    private SalePlan paidWithin(Duration window, OfferedMethod... methods) {
         var plan = offer.first().plan();
         return new SalePlan(
                 plan.name(),
@@ -909,7 +909,7 @@ class BallotTest {
                 window,
                 Safeguards.NONE,
                 null,
-                List.of(ways),
+                List.of(methods),
                 4,
                 plan.ballot());
     }
