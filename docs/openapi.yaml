@@ -1735,7 +1735,7 @@ paths:
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`, `OWN_UPLOAD`; 404 `ORDER_NOT_FOUND`, `TRANSFER_NOT_FOUND`; 409 `EFFECT_NOT_ACCEPTED`, `NO_DIRECT_PAYMENT`, `TOO_MANY_ENTRIES`, `TRANSFER_DECIDED`, `TRANSFER_NOT_COUNTED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`, `OWN_UPLOAD`; 404 `ORDER_NOT_FOUND`, `TRANSFER_NOT_FOUND`; 409 `EFFECT_NOT_ACCEPTED`, `NO_OFFLINE_PAYMENT`, `TOO_MANY_ENTRIES`, `TRANSFER_DECIDED`, `TRANSFER_NOT_COUNTED`.
       operationId: bankTransferAssign
       parameters:
       - description: The bank transfer ID.
@@ -1770,7 +1770,7 @@ paths:
       - 404 ORDER_NOT_FOUND
       - 404 TRANSFER_NOT_FOUND
       - 409 EFFECT_NOT_ACCEPTED
-      - 409 NO_DIRECT_PAYMENT
+      - 409 NO_OFFLINE_PAYMENT
       - 409 TOO_MANY_ENTRIES
       - 409 TRANSFER_DECIDED
       - 409 TRANSFER_NOT_COUNTED
@@ -3511,7 +3511,7 @@ paths:
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/direct-payments:
+  /api/offline-payments:
     get:
       description: |-
         Returns orders with an offline payment that is awaited, missing or overpaid, oldest first.
@@ -7287,7 +7287,7 @@ paths:
         - Cancelled and refunded items are removed from `lines` and `total`. If they were paid for, `bought` lists each wine's original `quantity` and `refunded` units. An ended order keeps its last `lines`.
         - A shipped or collected order keeps its status when all its items or its full amount are refunded, and gets `refunded: true`.
         - An order with a `hold` cannot be shipped or collected.
-        - Only the order's customer sees `pickupCode`. Only staff see `entries` and `inDoubt` in `directPayment`.
+        - Only the order's customer sees `pickupCode`. Only staff see `entries` and `inDoubt` in `offlinePayment`.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
@@ -7645,7 +7645,7 @@ paths:
 
         **Roles:** `CELLAR`, `ADMIN`.
 
-        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `AMOUNT_DIFFERS`, `CONTENTS_CHANGED`, `FULFILMENT_NOT_POSSIBLE`, `NO_DIRECT_PAYMENT`, `ORDER_ON_HOLD`, `REPLACEMENT_NOT_PAID_FOR`, `SHIPPING_STOPPED`, `STOCK_LOST`, `TOO_MANY_ENTRIES`, `WRONG_STATUS`; 422 `WRONG_CODE`.
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `AMOUNT_DIFFERS`, `CONTENTS_CHANGED`, `FULFILMENT_NOT_POSSIBLE`, `NO_OFFLINE_PAYMENT`, `ORDER_ON_HOLD`, `REPLACEMENT_NOT_PAID_FOR`, `SHIPPING_STOPPED`, `STOCK_LOST`, `TOO_MANY_ENTRIES`, `WRONG_STATUS`; 422 `WRONG_CODE`.
       operationId: fulfilmentCollect
       parameters:
       - description: The order ID.
@@ -7679,7 +7679,7 @@ paths:
       - 409 AMOUNT_DIFFERS
       - 409 CONTENTS_CHANGED
       - 409 FULFILMENT_NOT_POSSIBLE
-      - 409 NO_DIRECT_PAYMENT
+      - 409 NO_OFFLINE_PAYMENT
       - 409 ORDER_ON_HOLD
       - 409 REPLACEMENT_NOT_PAID_FOR
       - 409 SHIPPING_STOPPED
@@ -7944,7 +7944,7 @@ paths:
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `AMOUNT_DIFFERS`, `FULFILMENT_NOT_POSSIBLE`, `NO_DIRECT_PAYMENT`, `ORDER_ON_HOLD`, `TOO_MANY_ENTRIES`, `WRONG_STATUS`.
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `AMOUNT_DIFFERS`, `FULFILMENT_NOT_POSSIBLE`, `NO_OFFLINE_PAYMENT`, `ORDER_ON_HOLD`, `TOO_MANY_ENTRIES`, `WRONG_STATUS`.
       operationId: moneyEntryRecord
       parameters:
       - description: The order ID.
@@ -7977,7 +7977,7 @@ paths:
       - 404 ORDER_NOT_FOUND
       - 409 AMOUNT_DIFFERS
       - 409 FULFILMENT_NOT_POSSIBLE
-      - 409 NO_DIRECT_PAYMENT
+      - 409 NO_OFFLINE_PAYMENT
       - 409 ORDER_ON_HOLD
       - 409 TOO_MANY_ENTRIES
       - 409 WRONG_STATUS
@@ -8528,7 +8528,7 @@ paths:
   /api/orders/{id}/reinstatement:
     post:
       description: |-
-        After a late payment, creates a new order with the expired order's wines, prices and payments, using only uncommitted stock. Waits up to 5 s; check the new order's `status`, because the saga can reject it. `directPayment.reinstatedAs` and `reinstates` link the two orders. The request is idempotent, and a rejected request records nothing.
+        After a late payment, creates a new order with the expired order's wines, prices and payments, using only uncommitted stock. Waits up to 5 s; check the new order's `status`, because the saga can reject it. `offlinePayment.reinstatedAs` and `reinstates` link the two orders. The request is idempotent, and a rejected request records nothing.
 
         - `NO_STOCK_TO_REINSTATE`: a wine is out of stock or off sale.
         - `NOT_REINSTATABLE`: the order did not expire in the last 30 days, is on hold or is underpaid; the stock lookup failed; or the customer's account is deleted or blocked.
@@ -8674,7 +8674,7 @@ paths:
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `NO_DIRECT_PAYMENT`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `NO_OFFLINE_PAYMENT`.
       operationId: moneyEntryReleaseReversalHold
       parameters:
       - description: The order ID.
@@ -8700,7 +8700,7 @@ paths:
       - 403 CONFLICT_OF_INTEREST
       - 403 OWN_ORDER
       - 404 ORDER_NOT_FOUND
-      - 409 NO_DIRECT_PAYMENT
+      - 409 NO_OFFLINE_PAYMENT
       x-roles:
       - SUPPORT
       - ADMIN
@@ -8886,7 +8886,7 @@ paths:
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
-      operationId: directPaymentChoose
+      operationId: offlinePaymentChoose
       parameters:
       - description: The order ID.
         in: path
@@ -8912,7 +8912,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Select an offline payment method
       tags:
-      - DirectPayment
+      - OfflinePayment
       x-problem-codes:
       - 403 CONFLICT_OF_INTEREST
       - 403 EMAIL_NOT_CONFIRMED
@@ -19768,7 +19768,7 @@ components:
       - countries
       - postalCodes
       - prices
-    DirectPayment:
+    OfflinePaymentView:
       type: object
       description: "An order's offline payment: at pick-up or by bank transfer."
       properties:
@@ -24869,8 +24869,8 @@ components:
           type: integer
           format: int64
           description: "The delivery cost, in minor units of the shop's currency."
-        directPayment:
-          $ref: "#/components/schemas/DirectPayment"
+        offlinePayment:
+          $ref: "#/components/schemas/OfflinePaymentView"
           description: The offline payment details; present once payment at pick-up
             or by bank transfer is selected.
         discount:
@@ -30680,7 +30680,7 @@ components:
           - CHANGED
           - NOT_ACCEPTED
           - NOT_COUNTED
-          - NO_DIRECT_PAYMENT
+          - NO_OFFLINE_PAYMENT
           - TOO_MANY_ENTRIES
           - OWN_ORDER
           - OWN_UPLOAD
@@ -32238,7 +32238,7 @@ x-tagGroups:
   tags:
   - Payment
   - OrderPaymentMethods
-  - DirectPayment
+  - OfflinePayment
   - PaymentExtension
   - MoneyEntry
   - BankStatement

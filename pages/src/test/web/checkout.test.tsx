@@ -172,7 +172,7 @@ test.each([
   [{ status: "STOCK_OUT" }, 3, "Order and pay"],
   [{ status: "TIMEOUT" }, 3, "Order and pay"],
   [{ status: "PREPARING" }, 1, "Order and pay"],
-  [{ directPayment: { method: "TRANSFER" } }, 1, "Order and pay"],
+  [{ offlinePayment: { method: "TRANSFER" } }, 1, "Order and pay"],
 ])(
   "an order of two bottles with %o leaves %i of three in the basket",
   async (outcome, quantity, button) => {

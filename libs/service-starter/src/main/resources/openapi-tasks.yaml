@@ -6,7 +6,7 @@
 - name: Orders
   tags: [Order, Timeline, Address, ChangedOrder, StaffAction]
 - name: Payments
-  tags: [Payment, OrderPaymentMethods, DirectPayment, PaymentExtension, MoneyEntry, BankStatement, BankTransfer, Reinstatement, PaymentNotification]
+  tags: [Payment, OrderPaymentMethods, OfflinePayment, PaymentExtension, MoneyEntry, BankStatement, BankTransfer, Reinstatement, PaymentNotification]
 - name: Fulfilment
   tags: [Fulfilment, ShipmentImport]
 - name: Cancellations, returns and refunds

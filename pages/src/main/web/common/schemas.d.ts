@@ -243,7 +243,7 @@ export interface paths {
     "/api/dead-letters/{id}/redrive": {
         post: operations["deadLettersRedrive"];
     };
-    "/api/direct-payments": {
+    "/api/offline-payments": {
         get: operations["moneyEntryList"];
     };
     "/api/discount-codes": {
@@ -535,7 +535,7 @@ export interface paths {
         get: operations["orderDiagnosticsTrace"];
     };
     "/api/orders/{id}/payment-method": {
-        put: operations["directPaymentChoose"];
+        put: operations["offlinePaymentChoose"];
     };
     "/api/orders/{id}/payment-methods": {
         get: operations["orderPaymentMethodsList"];
@@ -1794,7 +1794,7 @@ export interface components {
             prices: components["schemas"]["DeliveryPrice"][];
             vat?: components["schemas"]["ZoneVat"];
         };
-        DirectPayment: {
+        OfflinePaymentView: {
             entries?: components["schemas"]["MoneyEntry"][];
             inDoubt?: boolean;
             missing: number;
@@ -2923,7 +2923,7 @@ export interface components {
             couponLapsed?: boolean;
             customerId?: string;
             deliveryCost: number;
-            directPayment?: components["schemas"]["DirectPayment"];
+            offlinePayment?: components["schemas"]["OfflinePaymentView"];
             discount: number;
             saleId?: string;
             fulfilment?: components["schemas"]["Fulfilment"];
@@ -4215,7 +4215,7 @@ export interface components {
         TransferResult: {
             effect?: "PAYS" | "TOO_LITTLE" | "TOO_MUCH" | "ALREADY_PAID" | "TOO_LATE" | "POSSIBLE_DUPLICATE" | "REVERSED" | "TEXTS_DIFFER" | "OWN_UPLOAD";
             id: string;
-            result: "DONE" | "UNCHANGED" | "CHANGED" | "NOT_ACCEPTED" | "NOT_COUNTED" | "NO_DIRECT_PAYMENT" | "TOO_MANY_ENTRIES" | "OWN_ORDER" | "OWN_UPLOAD" | "CONFLICT_OF_INTEREST";
+            result: "DONE" | "UNCHANGED" | "CHANGED" | "NOT_ACCEPTED" | "NOT_COUNTED" | "NO_OFFLINE_PAYMENT" | "TOO_MANY_ENTRIES" | "OWN_ORDER" | "OWN_UPLOAD" | "CONFLICT_OF_INTEREST";
         };
         TransferResults: {
             transfers: components["schemas"]["TransferResult"][];
@@ -7926,7 +7926,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    directPaymentChoose: {
+    offlinePaymentChoose: {
         parameters: {
             path: {
                 id: string;

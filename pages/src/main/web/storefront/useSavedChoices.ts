@@ -18,13 +18,13 @@ export function useSavedChoices(isNeeded: boolean) {
     /** A checkout does not wait for retries, because a payment deadline may be running. */
     isLoading: isUnknown && !problem && !isAway,
     fulfilment: last?.fulfilment,
-    method: last?.directPayment?.method,
+    method: last?.offlinePayment?.method,
     /** The shop's minimum age, if the customer has confirmed it with an earlier order. */
     confirmedAge: recent.some((it) => age && (it.confirmedAge ?? 0) >= age) ? age : undefined,
     /** An order that a customer may have lost sight of, and is about to place again. */
     unpaid: recent.find(
-      ({ status, directPayment }) =>
-        status === "PENDING" || (status === "NOTPAYED" && !directPayment),
+      ({ status, offlinePayment }) =>
+        status === "PENDING" || (status === "NOTPAYED" && !offlinePayment),
     ),
   };
 }

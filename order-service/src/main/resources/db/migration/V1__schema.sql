@@ -57,7 +57,7 @@ create table customer_order (
     is_at_provider       boolean     not null default false, -- see GracePeriod
     grace_ends_at        timestamptz,
     told_at              timestamptz, -- when the winner of a ballot was mailed
-    direct_payment       jsonb,      -- if it is paid at pick-up or by transfer; see DirectPayment
+    offline_payment       jsonb,      -- if it is paid at pick-up or by transfer; see OfflinePayment
     money_balance        bigint      not null default 0, -- of that payment: a surplus, or missing if negative
     is_reopened          boolean     not null default false, -- its payment was withdrawn, and its stock stays committed
     is_corrected         boolean     not null default false, -- it counts as paid, and the books have taken its sale back
@@ -112,7 +112,7 @@ create index customer_order_due_at on customer_order (due_at) where due_at is no
 create index customer_order_sale on customer_order (sale_id) where sale_id is not null;
 create index customer_order_replaces on customer_order (replaces) where replaces is not null;
 create index customer_order_box on customer_order (box_id) where box_id is not null;
-create index customer_order_direct on customer_order (status) where direct_payment is not null;
+create index customer_order_offline_payment on customer_order (status) where offline_payment is not null;
 create index customer_order_unbalanced on customer_order (number) where money_balance <> 0;
 create index customer_order_in_doubt on customer_order (id) where in_doubt;
 
@@ -147,16 +147,16 @@ end $$;
 create trigger customer_order_numbers before insert on customer_order
     for each statement execute function lock_order_numbers();
 
--- The money that staff have recorded for direct payments; see MoneyEntry.
+-- The money that staff have recorded for offline payments; see MoneyEntry.
 create view money_entry as
 select customer_order.id as order_id, entry.id, entry.kind, entry.means, entry.amount,
        entry."by" as recorded_by, entry."at" as recorded_at,
        entry."withdrawnBy" as withdrawn_by, entry."withdrawnAt" as withdrawn_at
 from customer_order
-cross join jsonb_to_recordset(direct_payment -> 'entries')
+cross join jsonb_to_recordset(offline_payment -> 'entries')
     as entry (id uuid, kind text, means text, amount bigint, "by" text, "at" timestamptz,
               "withdrawnBy" text, "withdrawnAt" timestamptz)
-where direct_payment is not null;
+where offline_payment is not null;
 
 -- The money of an order that its customer has tried to pay, and what is to be done next.
 create table payment (
@@ -183,7 +183,7 @@ create table payment (
     constraint payment_amount_is_not_negative check (amount >= 0),
     constraint payment_to_authorize_has_a_token check (status <> 'AUTHORIZING' or token is not null),
     constraint payment_captured_has_its_time check (status <> 'CAPTURED' or captured_at is not null),
-    -- A direct payment is due only to close an earlier attempt at the provider. An authorised payment
+    -- An offline payment is due only to close an earlier attempt at the provider. An authorised payment
     -- keeps its lease (ADR 118).
     constraint payment_under_way_is_due
         check (method <> 'PROVIDER' or status = 'AUTHORIZED'

@@ -60,7 +60,7 @@ export function AssignTransfer({ transfer, reload }: Props) {
       {isOpen && <OrderChoice amount={transfer.amount} chosen={order} onChoose={choose} />}
       {effect && order && (
         <>
-          <p class="notice warning">{effectText(effect, transfer, order.directPayment!.missing)}</p>
+          <p class="notice warning">{effectText(effect, transfer, order.offlinePayment!.missing)}</p>
           <label class="check" key={effect}>
             <input type="checkbox" name="accept" required />
             <span>{words.accept}</span>
@@ -93,11 +93,11 @@ function OrderChoice({ amount, chosen, onChoose }: ChoiceProps) {
       }),
   );
   const awaited = useLoaded(
-    apiPath("/api/direct-payments", { state: "AWAITED", method: "TRANSFER", size: 100 }),
+    apiPath("/api/offline-payments", { state: "AWAITED", method: "TRANSFER", size: 100 }),
   );
   const fitting = q
-    ? search && found.data?.content.filter((it) => it.directPayment)
-    : awaited.data?.content.filter((it) => it.directPayment?.missing === amount);
+    ? search && found.data?.content.filter((it) => it.offlinePayment)
+    : awaited.data?.content.filter((it) => it.offlinePayment?.missing === amount);
   const orders = (fitting || []).slice(0, CHOICES_MAX);
   return (
     <>

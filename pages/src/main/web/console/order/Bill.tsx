@@ -95,10 +95,10 @@ const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
  * refunds already say what happened to the money.
  */
 function Payment({ of: order }: { of: Order }) {
-  const { status, paymentDueAt, hold, directPayment } = order;
+  const { status, paymentDueAt, hold, offlinePayment } = order;
   if (hasEnded(order)) return null;
   if (hold && hold !== "REVIEW") return null;
-  if (!isUnpaid(order) && !directPayment?.missing)
+  if (!isUnpaid(order) && !offlinePayment?.missing)
     return <span class="badge success">{text.isPaid}</span>;
   return (
     <span class="badge warning">

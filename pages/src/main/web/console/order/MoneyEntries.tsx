@@ -14,8 +14,8 @@ const words = text.offline;
 
 /** The money that staff have recorded for an order. A withdrawn entry stays in the list. */
 export function MoneyEntries({ order, reload }: { order: Order; reload: () => Promise<void> }) {
-  if (!order.directPayment?.entries) return null;
-  const { method, missing, surplus, entries, reinstates, reinstatedAs } = order.directPayment;
+  if (!order.offlinePayment?.entries) return null;
+  const { method, missing, surplus, entries, reinstates, reinstatedAs } = order.offlinePayment;
   const withdraw = async (entryId: string) => {
     await call(
       "DELETE",

@@ -13,7 +13,7 @@ type Props = {
 
 /** A list that a shop without payment at pick-up or by transfer sees only if it has rows. */
 export function OfflinePaymentRows({ filter, ...list }: Props) {
-  const path = apiPath("/api/direct-payments", { ...filter, size: 100 });
+  const path = apiPath("/api/offline-payments", { ...filter, size: 100 });
   const loaded = useLoaded(path, () => 5_000);
   if (!canPayOffline && !loaded.data?.content.length) return null;
   return (

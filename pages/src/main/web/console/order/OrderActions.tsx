@@ -72,7 +72,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
   const isSent = order.fulfilment?.type === "DELIVERY";
   const isCollected = order.fulfilment?.type === "PICKUP";
   const next = mayGiveOut ? nextStepOf(order) : undefined;
-  const lacksMoney = !!order.directPayment?.missing;
+  const lacksMoney = !!order.offlinePayment?.missing;
   // An order of a release has no fulfilment yet, and a shop without stores can only ship it.
   const main =
     next === "makeReady" && offered?.pickup === false
@@ -142,7 +142,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
           <p>{text.deliverDetail}</p>
         </Action>
       ),
-    recordMoney: order.directPayment && (
+    recordMoney: order.offlinePayment && (
       <RecordMoney order={order} onChange={reload} isMain={main === "recordMoney"} />
     ),
   };
@@ -274,10 +274,10 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
 }
 
 /** The step that takes an order towards its customer, which is the main action of its page. */
-function nextStepOf({ status, fulfilment, packedAt, contentsChangedAt, directPayment }: Order) {
+function nextStepOf({ status, fulfilment, packedAt, contentsChangedAt, offlinePayment }: Order) {
   if (contentsChangedAt) return "confirmContents";
   if (status === "READY") return "handOver";
-  if (status === "NOTPAYED" && directPayment?.method === "AT_PICKUP") return "handOver";
+  if (status === "NOTPAYED" && offlinePayment?.method === "AT_PICKUP") return "handOver";
   if (status === "SHIPPING") return "deliver";
   if (status !== "PREPARING") return undefined;
   if (fulfilment?.type !== "DELIVERY") return "makeReady";

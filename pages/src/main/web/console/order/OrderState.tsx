@@ -15,8 +15,8 @@ export function OrderState({ of: order }: { of: Order }) {
     <>
       <span class={`badge ${isHeld ? "danger" : lookOf(order)}`}>{stateOf(order)}</span>
       {isHeld && <div class="soft">{text.holdReasons[hold]}</div>}
-      {status === "NOTPAYED" && order.directPayment && (
-        <div class="soft">{text.offline.methods[order.directPayment.method]}</div>
+      {status === "NOTPAYED" && order.offlinePayment && (
+        <div class="soft">{text.offline.methods[order.offlinePayment.method]}</div>
       )}
       {order.contentsChangedAt && <div class="soft">{text.contentsChangedBadge}</div>}
       {status === "CANCELLED" && reason && <div class="soft">{text.reasons[reason]}</div>}

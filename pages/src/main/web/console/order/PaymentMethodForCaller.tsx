@@ -19,7 +19,7 @@ export function PaymentMethodForCaller({
 }) {
   const methods = (shop.paymentMethods ?? [])
     .filter((method) => method !== "PROVIDER")
-    .filter((method) => method !== order.directPayment?.method)
+    .filter((method) => method !== order.offlinePayment?.method)
     .filter((method) => method !== "AT_PICKUP" || order.fulfilment?.type === "PICKUP");
   if (methods.length === 0) return null;
   const age = order.confirmedAge ? undefined : shop.ageToConfirm;

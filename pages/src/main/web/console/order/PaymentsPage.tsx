@@ -118,10 +118,10 @@ const useCount = (path: ListPath) =>
 export function useMoneyTasks(): [href: string, label: string][] {
   const words = text.offline.tasks;
   const refunds = useCount(apiPath("/api/payments/refunds", { state: "DUE", size: 1 }));
-  const surplus = useCount(apiPath("/api/direct-payments", { state: "SURPLUS", size: 1 }));
-  const missing = useCount(apiPath("/api/direct-payments", { state: "MISSING", size: 1 }));
+  const surplus = useCount(apiPath("/api/offline-payments", { state: "SURPLUS", size: 1 }));
+  const missing = useCount(apiPath("/api/offline-payments", { state: "MISSING", size: 1 }));
   const transfers = useCount(
-    apiPath("/api/direct-payments", { state: "AWAITED", method: "TRANSFER", size: 1 }),
+    apiPath("/api/offline-payments", { state: "AWAITED", method: "TRANSFER", size: 1 }),
   );
   const uploaded = useCount(apiPath("/api/bank-transfers", { state: "OPEN", size: 1 }));
   return [

@@ -109,7 +109,7 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
   // The id stays until the money is recorded, so that a repeated request counts once.
   const [entryId] = useState(newId);
   const { id } = order;
-  const amount = order.directPayment?.missing ?? 0;
+  const amount = order.offlinePayment?.missing ?? 0;
   const [isDone, setDone] = useState(false);
   const { isBusy, problem, run } = useAction();
   const customer = useLoaded(
@@ -132,7 +132,7 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
         if (!(error instanceof Refused)) throw error;
         const present = await get(apiPath("/api/orders/{id}", { id }));
         // A repeated request is refused if the first one has succeeded and its answer was lost.
-        const hasOwnEntry = present.directPayment?.entries?.some((it) => it.id === entryId);
+        const hasOwnEntry = present.offlinePayment?.entries?.some((it) => it.id === entryId);
         if (present.status !== "COLLECTED" || !hasOwnEntry) {
           // The amount may have changed since the order was found.
           setOrder(present);
@@ -173,7 +173,7 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
             <span>{text.identityChecked({ name: customer?.name ?? text.formerCustomerName })}</span>
           </label>
           <Failure of={problem} />
-          {problem && order.directPayment && (
+          {problem && order.offlinePayment && (
             <p>
               <strong>{text.offline.keepWine}</strong>
             </p>

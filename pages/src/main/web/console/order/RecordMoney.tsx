@@ -22,7 +22,7 @@ export function RecordMoney({ order, onChange, isMain = false }: Props) {
   // The field begins empty, so that staff type what has arrived and not what should have.
   const [typed, setTyped] = useState("");
   const record = useEntry("RECEIVED", { order, onChange });
-  const { method, missing } = order.directPayment!;
+  const { method, missing } = order.offlinePayment!;
   const warning = typed && warningOf(order, amountOf(typed));
   return (
     <Action
@@ -60,9 +60,9 @@ export function RecordMoney({ order, onChange, isMain = false }: Props) {
 /** Records that staff have returned money which was paid too much, twice or too late. */
 export function GiveMoneyBack({ order, onChange }: Props) {
   const record = useEntry("GIVEN_BACK", { order, onChange });
-  const surplus = order.directPayment?.surplus;
+  const surplus = order.offlinePayment?.surplus;
   if (!surplus) return null;
-  if (order.directPayment?.entries?.some((it) => it.reversedOn && !it.withdrawnBy)) {
+  if (order.offlinePayment?.entries?.some((it) => it.reversedOn && !it.withdrawnBy)) {
     return (
       <DialogButton title={words.giveBack}>
         <p class="notice warning">{words.reversal.noRefund}</p>
@@ -77,7 +77,7 @@ export function GiveMoneyBack({ order, onChange }: Props) {
       done={words.givenBack}
       isCumulative
     >
-      {order.directPayment?.inDoubt && <p class="notice warning">{words.inDoubt}</p>}
+      {order.offlinePayment?.inDoubt && <p class="notice warning">{words.inDoubt}</p>}
       {order.hold === "DISPUTE" && <p class="notice warning">{words.reversal.noRefund}</p>}
       <p>{words.giveBackDetail({ order: shortId(order.id), amount: money(surplus) })}</p>
       <MoneyField
@@ -94,17 +94,17 @@ export function GiveMoneyBack({ order, onChange }: Props) {
 }
 
 /** Whether the order has lapsed for want of its money, or was refused when it took such money over. */
-const canBeReinstated = ({ status, paymentDueAt, directPayment }: Order) =>
-  !!directPayment &&
-  !directPayment.reinstatedAs &&
-  (status === "TIMEOUT" || (!!directPayment.surplus && !paymentDueAt));
+const canBeReinstated = ({ status, paymentDueAt, offlinePayment }: Order) =>
+  !!offlinePayment &&
+  !offlinePayment.reinstatedAs &&
+  (status === "TIMEOUT" || (!!offlinePayment.surplus && !paymentDueAt));
 
 /** Records money that has come too late, unless it is recorded, and fills the order with it. */
 export function Reinstate({ order, onChange }: Props) {
   const [entryId] = useState(newId);
   if (!canBeReinstated(order)) return null;
   const { id, total } = order;
-  const { method, surplus } = order.directPayment!;
+  const { method, surplus } = order.offlinePayment!;
   const missing = total - surplus;
   const reinstate = async ({ amount, means }: Fields<"amount" | "means">) => {
     const payment = { id: entryId, means: means as Means, amount: amountOf(amount ?? "") };
@@ -166,7 +166,7 @@ function useEntry(kind: Api["MoneyEntry"]["kind"], { order: { id }, onChange }: 
 }
 
 function warningOf(order: Order, amount: number) {
-  const { missing } = order.directPayment!;
+  const { missing } = order.offlinePayment!;
   const difference = { amount: money(Math.abs(amount - missing)) };
   if (amount === missing) return undefined;
   if (amount < missing) return words.tooLittle(difference);
@@ -175,7 +175,7 @@ function warningOf(order: Order, amount: number) {
 }
 
 function outcomeOf(changed: Order) {
-  const { missing, surplus } = changed.directPayment!;
+  const { missing, surplus } = changed.offlinePayment!;
   const order = shortId(changed.id);
   if (missing > 0) return words.nowMissing({ order, amount: money(missing) });
   if (surplus > 0) return words.nowSurplus({ order, amount: money(surplus) });

@@ -109,7 +109,7 @@ export function RefundActions({ refund: { id, state, amount }, orderId, done }: 
         onOpen={() => setOpened(true)}
       >
         <div role="status">
-          {order.data?.directPayment?.inDoubt && (
+          {order.data?.offlinePayment?.inDoubt && (
             <p class="notice warning">{text.offline.inDoubt}</p>
           )}
         </div>

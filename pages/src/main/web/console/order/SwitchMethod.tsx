@@ -12,12 +12,12 @@ import { text } from "../text";
 
 const words = text.switchMethod;
 
-export const canSwitchMethod = ({ status, fulfilment, packedAt, hold, directPayment }: Order) =>
+export const canSwitchMethod = ({ status, fulfilment, packedAt, hold, offlinePayment }: Order) =>
   ["PREPARING", "READY"].includes(status) &&
   !!fulfilment &&
   !packedAt &&
   !hold &&
-  directPayment?.method !== "AT_PICKUP";
+  offlinePayment?.method !== "AT_PICKUP";
 
 /** Switches a paid order from delivery to pick-up or back, if the shop offers the other method. */
 export function SwitchMethod({ order, reload }: { order: Order; reload: () => Promise<void> }) {

@@ -44,7 +44,7 @@ export function TransfersPage() {
         <Rows
           {...list}
           title={words.awaitedTransfers}
-          path={apiPath("/api/direct-payments", { state: "AWAITED", method: "TRANSFER", size: 50 })}
+          path={apiPath("/api/offline-payments", { state: "AWAITED", method: "TRANSFER", size: 50 })}
           none={words.noTransfers}
         />
       )}

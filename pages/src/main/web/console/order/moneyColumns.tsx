@@ -9,7 +9,7 @@ import { GiveMoneyBack, RecordMoney, Reinstate } from "./RecordMoney";
 
 const amountColumn = (name: "missing" | "surplus"): Column<Order> => ({
   title: text.offline[name],
-  cell: ({ directPayment }) => (directPayment?.[name] ? money(directPayment[name]) : "–"),
+  cell: ({ offlinePayment }) => (offlinePayment?.[name] ? money(offlinePayment[name]) : "–"),
   isAmount: true,
 });
 
@@ -27,7 +27,7 @@ export const column = {
   record: {
     title: text.action,
     cell: (order, update) =>
-      order.directPayment ? (
+      order.offlinePayment ? (
         <div class="row">
           <RecordMoney order={order} onChange={update} />
           <Reinstate order={order} onChange={update} />

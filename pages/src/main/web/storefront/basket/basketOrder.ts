@@ -25,7 +25,7 @@ export const quantityIn = ({ lines }: Pick<BasketOrder, "lines">, wineId: string
   lines.find(({ productId }) => productId === wineId)?.quantity ?? 0;
 
 /** Choosing an offline payment completes the checkout, although the money comes later. */
-export const isInCheckout = (order: Order) => isUnpaid(order) && !order.directPayment;
+export const isInCheckout = (order: Order) => isUnpaid(order) && !order.offlinePayment;
 
 /** Takes an order's wines out of the basket once they are bought. A failed order leaves them in. */
 export function useBasketSettlement(order: Order | undefined) {

@@ -20,10 +20,10 @@ type Props = OrderProps & { choices: OrderChoices };
 export function MethodChoice(props: Props) {
   const { order, choices } = props;
   const { data, problem } = useLoaded(apiPath("/api/orders/{id}/payment-methods", { id: order.id }));
-  const methods = data?.methods.filter(({ method }) => method !== order.directPayment?.method) ?? [];
+  const methods = data?.methods.filter(({ method }) => method !== order.offlinePayment?.method) ?? [];
   const { chosen, field } = useMethodChoice(methods, {
     isDelivery: choices.isDelivery,
-    movesDeadline: !order.directPayment,
+    movesDeadline: !order.offlinePayment,
     proposed: choices.method,
   });
   if (!data) return problem ? <Failure of={problem} /> : <progress aria-label={text.question} />;
@@ -48,7 +48,7 @@ function ChooseButton({
 }: Props & { method: Exclude<PaymentMethod, "PROVIDER"> }) {
   const { isBusy, problem, run } = useAction();
   const { total } = choices;
-  const isUnconfirmed = member.use()?.emailConfirmed === false && !order.directPayment;
+  const isUnconfirmed = member.use()?.emailConfirmed === false && !order.offlinePayment;
   // The order is also loaded after a refusal, because its total may have risen.
   const choose = () =>
     run(() =>

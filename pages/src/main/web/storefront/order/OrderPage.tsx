@@ -38,8 +38,8 @@ function LiveOrder({ id, payment }: { id: string; payment: Payment }) {
 }
 
 /** Names money that the shop has to give back, that a new order got, or that is missing after a correction. */
-function Balance({ order: { status, directPayment } }: Pick<OrderProps, "order">) {
-  const { surplus = 0, missing = 0, reinstatedAs } = directPayment ?? {};
+function Balance({ order: { status, offlinePayment } }: Pick<OrderProps, "order">) {
+  const { surplus = 0, missing = 0, reinstatedAs } = offlinePayment ?? {};
   const text = orderTexts.methods;
   if (surplus > 0) return <p class="notice">{text.surplus({ amount: money(surplus) })}</p>;
   if (reinstatedAs) {
@@ -88,7 +88,7 @@ function OrderDetails({ order, reload, payment }: OrderProps & { payment: Paymen
           ({ id, state, amount, settlement, message }) =>
             (state !== "REFUNDED" || message) && (
               <p key={id} class="notice">
-                {state === "SETTLED" && order.directPayment
+                {state === "SETTLED" && order.offlinePayment
                   ? text.givenBack({ amount: money(amount) })
                   : text.refunds[state]({ amount: money(amount) })}{" "}
                 {settlement} {message}

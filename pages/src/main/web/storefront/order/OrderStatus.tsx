@@ -41,9 +41,9 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
     case "PAYING":
       return <UnderWay {...text.paying} />;
     case "NOTPAYED":
-      return order.directPayment ? (
+      return order.offlinePayment ? (
         <PaymentInstructions
-          key={order.directPayment.method}
+          key={order.offlinePayment.method}
           order={order}
           reload={reload}
           problem={problem}

@@ -115,7 +115,7 @@ function Badge({ order }: { order: Order }) {
       </span>
       {seconds > 0 && (
         <a class="button primary" href={`/orders/${order.id}`}>
-          {order.directPayment ? orderTexts.methods.show : text.pay}
+          {order.offlinePayment ? orderTexts.methods.show : text.pay}
         </a>
       )}
     </>

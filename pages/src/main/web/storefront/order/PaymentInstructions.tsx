@@ -31,7 +31,7 @@ type Props = OrderProps & { problem: Problem | undefined };
 
 /** Tells a customer who pays at pick-up or by transfer how much to pay, where, and until when. */
 export function PaymentInstructions({ order, reload, problem }: Props) {
-  const { method, received, missing } = order.directPayment!;
+  const { method, received, missing } = order.offlinePayment!;
   const isTransfer = method === "TRANSFER";
   const offer = useLoaded(apiPath("/api/orders/{id}/payment-methods", { id: order.id }));
   const stores = useLoaded(isTransfer ? undefined : apiPath("/api/stores", { all: true })).data;

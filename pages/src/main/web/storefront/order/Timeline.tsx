@@ -60,11 +60,11 @@ export function Timeline({ order, entries, unfold }: Props) {
 }
 
 /** The next step. Its amount and its deadline are the order's, because both can still change. */
-function nextStep({ status, total, paymentDueAt, directPayment }: Order) {
+function nextStep({ status, total, paymentDueAt, offlinePayment }: Order) {
   const text = orderTexts.timeline;
   if (status !== "NOTPAYED") return text.next[status];
-  if (directPayment?.method === "AT_PICKUP") return text.payInStore;
-  if (directPayment || !paymentDueAt) return text.next.NOTPAYED;
+  if (offlinePayment?.method === "AT_PICKUP") return text.payInStore;
+  if (offlinePayment || !paymentDueAt) return text.next.NOTPAYED;
   const payBy = text.payBy({ amount: money(total), due: deadline(paymentDueAt) });
   return `${payBy} ${text.next.NOTPAYED}`;
 }

@@ -14,7 +14,7 @@ export async function chooseOffline({ id }: Order, chosen: BodyOf<"PUT", typeof 
   } catch (error) {
     // Here the pause bars only these payment methods, and not all orders.
     throw isRefusal(error, "ORDERING_PAUSED")
-      ? new Refused({ ...error.problem, code: "DIRECT_PAYMENT_PAUSED" })
+      ? new Refused({ ...error.problem, code: "OFFLINE_PAYMENT_PAUSED" })
       : error;
   }
 }

@@ -16,7 +16,7 @@ export type OrderChoices = ReturnType<typeof useOrderChoices>;
  * so their customers get its fields and saved choices just before they pay.
  */
 export function useOrderChoices(order: Order) {
-  const isOpen = !order.fulfilment && !order.directPayment;
+  const isOpen = !order.fulfilment && !order.offlinePayment;
   const form = useRef<HTMLFormElement>(null);
   const saved = useSavedChoices(isOpen);
   const { deliveryCost, fields, isDelivery } = useFulfilmentChoice(form, order, isOpen, { saved });

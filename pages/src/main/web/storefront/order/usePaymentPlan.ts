@@ -18,7 +18,7 @@ export function usePaymentPlan({ order, reload }: OrderProps) {
   const [plan] = useState(() => paymentPlanOf(order.id));
   const [hasStopped, setStopped] = useState(!plan || !!plan.isSpent);
   const { problem, run } = useAction();
-  const isToChoose = order.status === "NOTPAYED" && !order.directPayment;
+  const isToChoose = order.status === "NOTPAYED" && !order.offlinePayment;
 
   useEffect(() => {
     if (!plan || hasStopped || !isToChoose) return;

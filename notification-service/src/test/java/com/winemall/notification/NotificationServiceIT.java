@@ -1329,10 +1329,10 @@ class NotificationServiceIT {
         await().until(() -> !unsentAboutOrder().isEmpty());
 
         ORDERS.send(transfer);
-        await().until(this::unsentAboutOrder, List.of("DIRECT_PAYMENT_REMINDER")::equals);
+        await().until(this::unsentAboutOrder, List.of("OFFLINE_PAYMENT_REMINDER")::equals);
         ORDERS.send(pickup);
         ORDERS.send(transfer);
-        await().until(this::unsentAboutOrder, List.of("DIRECT_PAYMENT_REMINDER 012345")::equals);
+        await().until(this::unsentAboutOrder, List.of("OFFLINE_PAYMENT_REMINDER 012345")::equals);
         USERS.send(registered("Jane", "en"));
         assertThat(awaitMail().text()).contains("Pick-up code: 012345");
         OUTCOMES.send(canceled(CancelReason.PAYMENT_TIMEOUT, List.of(), null));

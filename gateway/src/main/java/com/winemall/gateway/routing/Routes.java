@@ -74,7 +74,7 @@ class Routes {
                 "/api/checkout",
                 "/api/fulfilment",
                 "/api/pickups",
-                "/api/direct-payments",
+                "/api/offline-payments",
                 "/api/withdrawals/**");
         add(ORDER_SERVICE, ORDINARY, "/api/addresses/**", "/api/carriers", "/api/closure");
         add(ORDER_SERVICE, ORDINARY, "/api/settings/**");

@@ -31,7 +31,7 @@ public enum MailKind {
     PAYMENT_REMINDER(OrderMail.PaymentReminder.class),
     PAYMENT_INSTRUCTIONS(OrderMail.PaymentInstructions.class),
     PAYMENT_REQUEST_REVISED(OrderMail.PaymentRequestRevised.class),
-    DIRECT_PAYMENT_REMINDER(OrderMail.OfflinePaymentReminder.class),
+    OFFLINE_PAYMENT_REMINDER(OrderMail.OfflinePaymentReminder.class),
     MONEY_RECORDED(OrderMail.MoneyRecorded.class),
     ORDER_PAID(OrderMail.OrderPaid.class),
     ORDER_REFUNDED(OrderMail.OrderRefunded.class),

@@ -82,7 +82,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                         """
                         with unsettled as (delete from settled_cause where cause = any(:orders::text[]))
                         delete from mail
-                        where cause = any(:orders::text[]) and kind = 'DIRECT_PAYMENT_REMINDER'
+                        where cause = any(:orders::text[]) and kind = 'OFFLINE_PAYMENT_REMINDER'
                           and status = 'WITHDRAWN'
                           and not exists (select from mail_resend where mail_id = mail.id)
                         """)
@@ -155,7 +155,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                         MailKind.PAYMENT_REQUEST,
                         MailKind.RESERVATION_SERVED,
                         MailKind.PAYMENT_REMINDER,
-                        MailKind.DIRECT_PAYMENT_REMINDER),
+                        MailKind.OFFLINE_PAYMENT_REMINDER),
                 deadlines);
     }
 
@@ -199,7 +199,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                         update mail
                         set facts = jsonb_set(facts::jsonb, '{amount}', to_jsonb(:amount::bigint))::json,
                             told_version = :version
-                        where cause = :order and kind = 'DIRECT_PAYMENT_REMINDER'
+                        where cause = :order and kind = 'OFFLINE_PAYMENT_REMINDER'
                           and told_version < :version
                           and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
                         """)

@@ -31,7 +31,7 @@ public final class OutdatedMails {
     private static final String OUTDATES_REQUEST_TO_PAY =
             """
             (earlier.kind in (%s, 'PAYMENT_REQUEST', 'RESERVATION_SERVED', 'PAYMENT_REMINDER',
-                              'DIRECT_PAYMENT_REMINDER')
+                              'OFFLINE_PAYMENT_REMINDER')
              or earlier.kind = 'MONEY_RECORDED' and earlier.facts ->> 'missing' is not null
              or earlier.kind = 'ORDER_PAID' and later.kind = 'PAYMENT_INSTRUCTIONS')
             and (later.told_by <> earlier.told_by or later.told_version > earlier.told_version)

@@ -123,7 +123,7 @@ class BankTransferController {
         "404 ORDER_NOT_FOUND",
         "404 TRANSFER_NOT_FOUND",
         "409 EFFECT_NOT_ACCEPTED",
-        "409 NO_DIRECT_PAYMENT",
+        "409 NO_OFFLINE_PAYMENT",
         "409 TOO_MANY_ENTRIES",
         "409 TRANSFER_DECIDED",
         "409 TRANSFER_NOT_COUNTED"
@@ -193,9 +193,9 @@ class BankTransferController {
                     throw new ProblemException(
                             TransferProblem.TRANSFER_NOT_COUNTED,
                             "Check it with the bank, record any money on the order itself, and dismiss the transfer");
-            case NO_DIRECT_PAYMENT ->
+            case NO_OFFLINE_PAYMENT ->
                     throw new ProblemException(
-                            OrderProblem.NO_DIRECT_PAYMENT,
+                            OrderProblem.NO_OFFLINE_PAYMENT,
                             "Choose the payment method first: PUT /api/orders/{id}/payment-method");
             case TOO_MANY_ENTRIES ->
                     throw new ProblemException(

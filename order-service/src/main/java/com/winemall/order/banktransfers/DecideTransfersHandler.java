@@ -244,7 +244,7 @@ class DecideTransfersHandler {
         if (duties.barsCallerFrom(order.customerId())) {
             return Result.OWN_ORDER;
         }
-        return order.offlinePayment() == null ? Result.NO_DIRECT_PAYMENT : null;
+        return order.offlinePayment() == null ? Result.NO_OFFLINE_PAYMENT : null;
     }
 
     private TransferResult store(BankTransfer transfer, @Nullable Effect effect, Caller caller) {
@@ -299,7 +299,7 @@ class DecideTransfersHandler {
         /// The effect is not the accepted one.
         NOT_ACCEPTED,
         NOT_COUNTED,
-        NO_DIRECT_PAYMENT,
+        NO_OFFLINE_PAYMENT,
         TOO_MANY_ENTRIES,
         OWN_ORDER,
         OWN_UPLOAD,

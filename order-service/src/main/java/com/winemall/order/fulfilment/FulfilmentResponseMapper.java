@@ -109,7 +109,7 @@ final class FulfilmentResponseMapper {
                             "The order was refunded, so its shipment can no longer be changed");
             case Outcome.NoOfflinePayment _ ->
                     throw new ProblemException(
-                            OrderProblem.NO_DIRECT_PAYMENT,
+                            OrderProblem.NO_OFFLINE_PAYMENT,
                             "Choose the payment method first: PUT /api/orders/{id}/payment-method");
             case Outcome.AmountDiffers(var order, long expected) ->
                     throw new ProblemException(

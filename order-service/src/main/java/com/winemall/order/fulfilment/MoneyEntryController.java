@@ -55,7 +55,7 @@ class MoneyEntryController {
                     oldest first.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
-    @GetMapping("/api/direct-payments")
+    @GetMapping("/api/offline-payments")
     PageOf<OrderView> list(
             @RequestParam OrderListRepository.OpenMoney state,
             @RequestParam(required = false) @Nullable PaymentMethod method,
@@ -93,7 +93,7 @@ class MoneyEntryController {
         "404 ORDER_NOT_FOUND",
         "409 AMOUNT_DIFFERS",
         "409 FULFILMENT_NOT_POSSIBLE",
-        "409 NO_DIRECT_PAYMENT",
+        "409 NO_OFFLINE_PAYMENT",
         "409 ORDER_ON_HOLD",
         "409 TOO_MANY_ENTRIES",
         "409 WRONG_STATUS"
@@ -144,7 +144,7 @@ class MoneyEntryController {
         "403 CONFLICT_OF_INTEREST",
         "403 OWN_ORDER",
         "404 ORDER_NOT_FOUND",
-        "409 NO_DIRECT_PAYMENT"
+        "409 NO_OFFLINE_PAYMENT"
     })
     @DeleteMapping("/api/orders/{id}/reversal-hold")
     OrderView releaseReversalHold(@PathVariable UUID id) {

@@ -150,7 +150,7 @@ class PickupController {
         "409 AMOUNT_DIFFERS",
         "409 CONTENTS_CHANGED",
         "409 FULFILMENT_NOT_POSSIBLE",
-        "409 NO_DIRECT_PAYMENT",
+        "409 NO_OFFLINE_PAYMENT",
         "409 ORDER_ON_HOLD",
         "409 REPLACEMENT_NOT_PAID_FOR",
         "409 SHIPPING_STOPPED",

@@ -191,7 +191,7 @@ class BankStatementIT {
         assertThat(dismiss(clerk, listed("NOT_COUNTED"))).containsExactly("DONE");
 
         assertThat(holdOf(order)).isEqualTo("DISPUTE");
-        var entry = shop.admin.get(order).at("/directPayment/entries/0");
+        var entry = shop.admin.get(order).at("/offlinePayment/entries/0");
         assertThat(fields(entry, "bookedOn", "reversedOn")).isEqualTo(today + " " + today);
         clerk.delete("/api/orders/" + order + "/money-entries/" + fields(entry, "id")).expect(200);
         assertThat(fields(shop.admin.get(order).body(), "status", "hold")).isEqualTo("NOTPAYED ");
@@ -278,7 +278,7 @@ class BankStatementIT {
                 .containsExactly("PAYS true", "POSSIBLE_DUPLICATE false");
         assertThat(confirm(clerk, both, true)).containsExactly("DONE", "DONE");
         assertThat(received(order)).containsExactly(TOTAL, TOTAL);
-        assertThat(shop.admin.get(order).number("/directPayment/surplus")).isEqualTo(TOTAL);
+        assertThat(shop.admin.get(order).number("/offlinePayment/surplus")).isEqualTo(TOTAL);
         assertThat(counts(upload(clerk, sheet(row, row, row)))).isEqualTo("matched 1, known 2");
     }
 
@@ -329,11 +329,11 @@ class BankStatementIT {
                         typed + " POSSIBLE_DUPLICATE");
         assertThat(confirm(clerk, shown, false)).containsOnly("NOT_ACCEPTED");
         assertThat(confirm(clerk, shown, true)).containsOnly("DONE");
-        assertThat(shop.admin.get(little).number("/directPayment/missing"))
+        assertThat(shop.admin.get(little).number("/offlinePayment/missing"))
                 .isEqualTo(TOTAL - 1_000);
-        assertThat(shop.admin.get(much).number("/directPayment/surplus"))
+        assertThat(shop.admin.get(much).number("/offlinePayment/surplus"))
                 .isEqualTo(100_000 - TOTAL);
-        assertThat(shop.admin.get(late).number("/directPayment/surplus")).isEqualTo(TOTAL);
+        assertThat(shop.admin.get(late).number("/offlinePayment/surplus")).isEqualTo(TOTAL);
     }
 
     @Test
@@ -362,7 +362,7 @@ class BankStatementIT {
         confirm(clerk, stale, true);
         assign(clerk, stale.getFirst(), right, "TOO_LITTLE").assertProblem(409, "TRANSFER_DECIDED");
 
-        var entry = shop.admin.get(wrong).text("/directPayment/entries/0/id");
+        var entry = shop.admin.get(wrong).text("/offlinePayment/entries/0/id");
         clerk.delete("/api/orders/" + wrong + "/money-entries/" + entry).expect(200);
 
         assertThat(confirm(clerk, stale, true)).containsExactly("CHANGED");

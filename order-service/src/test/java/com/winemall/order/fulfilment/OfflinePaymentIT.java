@@ -102,7 +102,7 @@ class OfflinePaymentIT {
                                 .query(String.class)
                                 .list())
                 .containsExactly(answer.join().text("/pickup/handedOverBy"));
-        assertThat(shop.get(order).has("/directPayment/entries")).isFalse();
+        assertThat(shop.get(order).has("/offlinePayment/entries")).isFalse();
     }
 
     @Test
@@ -190,7 +190,7 @@ class OfflinePaymentIT {
         assertThat(
                         staff.post(order, "money-entries", part(id, true))
                                 .expect(200)
-                                .number("/directPayment/missing"))
+                                .number("/offlinePayment/missing"))
                 .isEqualTo(70_000);
         assertThat(listed("AWAITED&method=TRANSFER")).contains(order.toString());
         shop.customer.post(order, "cancellation").expect(202);
@@ -318,7 +318,7 @@ class OfflinePaymentIT {
     /// Reads all pages, because other tests leave their orders in the same database.
     private List<String> listed(String state) {
         return Stream.iterate(0, page -> page + 1)
-                .map(page -> staff.get("/api/direct-payments?state=" + state + "&page=" + page))
+                .map(page -> staff.get("/api/offline-payments?state=" + state + "&page=" + page))
                 .map(response -> response.expect(200).values("id"))
                 .takeWhile(ids -> !ids.isEmpty())
                 .flatMap(List::stream)

@@ -101,7 +101,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
                         changeAnswer(
                                 route,
                                 methods -> {
-                                    long left = order.read().at("/directPayment/missing").asLong();
+                                    long left = order.read().at("/offlinePayment/missing").asLong();
                                     methods.put("reference", "RF17 7F50 D1A6")
                                             .putObject("qrCode")
                                             .put("image", QrCode.of("EUR" + left).dataUri())
@@ -378,7 +378,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         choose("cut.xml", statement.camt().substring(0, 400));
         assertThat(page.getByText("This statement is incomplete or damaged.")).isVisible();
         assertThat(Stream.of(tooLittle, unnamed))
-                .extracting(it -> it.read().at("/directPayment/missing").asLong())
+                .extracting(it -> it.read().at("/offlinePayment/missing").asLong())
                 .containsExactly(50_000L, 1_000L);
         record(tooLittle, "RECEIVED", 50_000);
         record(unnamed, "RECEIVED", 1_000);
@@ -540,7 +540,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     private void assertHandedOverAndPaidOnce(Order order) {
         assertThat(page.getByText("Handed over.")).isVisible();
         assertThat(order.status()).isEqualTo("COLLECTED");
-        assertThat(merchant.read(order.path()).at("/directPayment/entries").values())
+        assertThat(merchant.read(order.path()).at("/offlinePayment/entries").values())
                 .extracting(it -> it.get("means").asString() + " " + it.get("amount"))
                 .containsExactly("CASH 450000");
     }

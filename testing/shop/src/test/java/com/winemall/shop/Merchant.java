@@ -134,7 +134,7 @@ public final class Merchant {
             var paid = read("/api/orders?scope=all&status=PREPARING&q=" + sale.id());
             post(sale.path() + "/cancellation", Map.of("message", "The test is over."));
             for (var order : paid.get("content")) {
-                if (!order.has("directPayment") && order.get("total").asLong() > 0) {
+                if (!order.has("offlinePayment") && order.get("total").asLong() > 0) {
                     awaitRefunds(order.get("id").asString());
                 }
             }

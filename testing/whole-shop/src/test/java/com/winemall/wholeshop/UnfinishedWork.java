@@ -129,7 +129,7 @@ final class UnfinishedWork {
             recordTransfer(order, total - total / 2);
 
             shop.awaitStatus(order, "PREPARING");
-            assertThat(shop.get(order).at("/directPayment/received").asLong()).isEqualTo(total);
+            assertThat(shop.get(order).at("/offlinePayment/received").asLong()).isEqualTo(total);
             shop.awaitStock(wine, 0);
         };
     }

@@ -153,7 +153,7 @@ class OrderAudit {
                 cross join lateral (
                     select coalesce(sum(amount), 0) as set_off from refund
                     where order_id = checked.id and state = 'SET_OFF') as refunds
-                where direct_payment is not null and checked.status not in ('PENDING', 'NOTPAYED', 'PAYING')
+                where offline_payment is not null and checked.status not in ('PENDING', 'NOTPAYED', 'PAYING')
                   and received + set_off - coalesce(payment.amount, 0) <> money_balance
                   and (:all or checked.id = any(:ids::uuid[]))
                 """);

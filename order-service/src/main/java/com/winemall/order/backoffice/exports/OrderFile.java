@@ -24,7 +24,7 @@ record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId af
             "id,placedAt,status,reason,customerId,wines,bottles,subtotal,discount,total,couponCode,"
                     + "fulfilment,storeId,recipient,phone,postalCode,address,country,carrier,"
                     + "trackingNumber,updatedAt,deliveryCost,hold,note,packedAt,trackingNumbers,refunded,boxId,town,"
-                    + "directPayment,received";
+                    + "offlinePayment,received";
 
     /// Writes a CSV file for programs, with times in UTC and money in minor units.
     void writeCsv(OutputStream out) throws IOException {

@@ -214,8 +214,8 @@ class JdbcOrderListRepository implements OrderListRepository {
                                 + """
                                 where status = 'READY' and pickup ->> 'code' = :code
                                    or status in ('NOTPAYED', 'PAYING', 'PREPARING')
-                                      and direct_payment is not null
-                                      and direct_payment -> 'counter' ->> 'code' = :code
+                                      and offline_payment is not null
+                                      and offline_payment -> 'counter' ->> 'code' = :code
                                 order by number, id
                                 """)
                 .param("code", pickupCode)
@@ -247,13 +247,13 @@ class JdbcOrderListRepository implements OrderListRepository {
     private static String hasOpenMoney(OpenMoney state, @Nullable PaymentMethod method) {
         var isOpen =
                 switch (state) {
-                    case AWAITED -> "status = 'NOTPAYED' and direct_payment is not null";
+                    case AWAITED -> "status = 'NOTPAYED' and offline_payment is not null";
                     case MISSING -> "money_balance < 0";
                     case SURPLUS -> "money_balance > 0";
                 };
         return method == null
                 ? isOpen
-                : isOpen + " and direct_payment ->> 'method' = '" + method + "'";
+                : isOpen + " and offline_payment ->> 'method' = '" + method + "'";
     }
 
     @Override

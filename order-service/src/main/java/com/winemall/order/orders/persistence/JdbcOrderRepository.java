@@ -189,7 +189,7 @@ class JdbcOrderRepository implements OrderRepository {
                         """
                         select id
                         from customer_order
-                        where direct_payment is not null and direct_payment ->> 'method' = 'TRANSFER'
+                        where offline_payment is not null and offline_payment ->> 'method' = 'TRANSFER'
                           and (status in ('NOTPAYED', 'PAYING') or money_balance < 0)
                         """)
                 .query((row, _) -> new OrderId(row.getObject(1, UUID.class)))

@@ -48,7 +48,7 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository {
 
     @Override
     public Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since) {
-        return count("direct_payment is not null", Set.of(customer), lapsedMax, since)
+        return count("offline_payment is not null", Set.of(customer), lapsedMax, since)
                 .getOrDefault(customer, Unpaid.NOTHING);
     }
 

@@ -70,7 +70,7 @@ final class OrderRowMapper {
                             column("sale_id", "uuid", Order::saleId),
                             column("replaces", "uuid", Order::replaces),
                             column("reinstates", "uuid", it -> it.offline().reinstates()),
-                            column("direct_payment", "jsonb", it -> json(it.offlinePayment())),
+                            column("offline_payment", "jsonb", it -> json(it.offlinePayment())),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
                                     "reservation_seconds",
@@ -120,7 +120,7 @@ final class OrderRowMapper {
                             column("payment_due_at", "timestamptz", Order::paymentDueAt),
                             column("is_at_provider", "boolean", it -> it.grace().isAtProvider()),
                             column("grace_ends_at", "timestamptz", it -> it.grace().endsAt()),
-                            column("direct_payment", "jsonb", it -> json(it.offlinePayment())),
+                            column("offline_payment", "jsonb", it -> json(it.offlinePayment())),
                             column("money_balance", "bigint", it -> it.offline().moneyBalance()),
                             column("is_reopened", "boolean", it -> it.offline().isReopened()),
                             column("is_corrected", "boolean", it -> it.offline().isCorrected()),
@@ -228,7 +228,7 @@ final class OrderRowMapper {
                 .grace(row.getBoolean("is_at_provider"), instantOrNull(row, "grace_ends_at"))
                 .offlinePayment(
                         convert(
-                                row.getString("direct_payment"),
+                                row.getString("offline_payment"),
                                 it -> JSON.readValue(it, OfflinePayment.class)))
                 .cancellation(cancellation(row))
                 .dueAt(instantOrNull(row, "due_at"))

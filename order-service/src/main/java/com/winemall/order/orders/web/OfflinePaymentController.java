@@ -42,7 +42,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-@Tag(name = "DirectPayment")
+@Tag(name = "OfflinePayment")
 class OfflinePaymentController {
 
     private final OrderRepository orders;

@@ -186,7 +186,7 @@ class OrderController {
                       amount are refunded, and gets `refunded: true`.
                     - An order with a `hold` cannot be shipped or collected.
                     - Only the order's customer sees `pickupCode`. Only staff see `entries` and
-                      `inDoubt` in `directPayment`.
+                      `inDoubt` in `offlinePayment`.
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")

@@ -67,9 +67,9 @@ public interface OrderProblem {
             new Problem("CONTENTS_CHANGED", 409, "Bottles were taken out of the order");
     Problem REPLACEMENT_NOT_PAID_FOR =
             new Problem("REPLACEMENT_NOT_PAID_FOR", 409, "The replacement must not be shipped");
-    Problem NO_DIRECT_PAYMENT =
+    Problem NO_OFFLINE_PAYMENT =
             new Problem(
-                    "NO_DIRECT_PAYMENT", 409, "The order is not paid at pick-up or by transfer");
+                    "NO_OFFLINE_PAYMENT", 409, "The order is not paid at pick-up or by transfer");
     Problem AMOUNT_DIFFERS = new Problem("AMOUNT_DIFFERS", 409, "Another amount was expected");
     Problem TOO_MANY_ENTRIES =
             new Problem("TOO_MANY_ENTRIES", 409, "The order has too many payment entries");

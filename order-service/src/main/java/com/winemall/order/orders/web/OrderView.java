@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// @param paymentDueAt the payment deadline
 /// @param graceEndsAt the end of the grace period; present if a payment was in progress at the
 ///   deadline. `paymentDueAt` moves to this time, and the customer cannot extend it
-/// @param directPayment the offline payment details; present once payment at pick-up or by bank
+/// @param offlinePayment the offline payment details; present once payment at pick-up or by bank
 ///   transfer is selected
 /// @param position the position in the backorder queue, starting at 1
 /// @param saleId the sale ID; absent for catalogue orders
@@ -96,7 +96,7 @@ public record OrderView(
         @Nullable Long keptForBox,
         @Nullable Instant paymentDueAt,
         @Nullable Instant graceEndsAt,
-        @Nullable OfflinePaymentView directPayment,
+        @Nullable OfflinePaymentView offlinePayment,
         @Nullable Integer position,
         @Nullable SaleId saleId,
         @Nullable Integer minimumBottles,
@@ -193,7 +193,6 @@ public record OrderView(
     /// @param inDoubt true while the audit flags the order, even after it has ended; staff only
     /// @param reinstates the ID of the expired order whose late payment moved to this order
     /// @param reinstatedAs the ID of the order that this expired order's payment moved to
-    @Schema(name = "DirectPayment")
     public record OfflinePaymentView(
             PaymentMethod method,
             long received,

@@ -82,7 +82,7 @@ class ReinstatementController {
                     """
                     After a late payment, creates a new order with the expired order's wines, prices
                     and payments, using only uncommitted stock. Waits up to 5 s; check the new
-                    order's `status`, because the saga can reject it. `directPayment.reinstatedAs`
+                    order's `status`, because the saga can reject it. `offlinePayment.reinstatedAs`
                     and `reinstates` link the two orders. The request is idempotent, and a rejected
                     request records nothing.
 

@@ -154,7 +154,7 @@ class PayingIT extends Journey {
         var order = orderToPayByTransfer(wine);
 
         shop.advanceClockTo(order.paymentDueAt().minus(Duration.ofHours(1)));
-        order.customer().awaitMails("DIRECT_PAYMENT_REMINDER");
+        order.customer().awaitMails("OFFLINE_PAYMENT_REMINDER");
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0).andHeld(1));
 
         shop.advanceClockTo(order.paymentDueAt());
@@ -203,7 +203,7 @@ class PayingIT extends Journey {
                 .isEqualTo(id);
 
         shop.advanceClockTo(wrong.paymentDueAt().minus(Duration.ofHours(1)));
-        wrong.customer().awaitMails("DIRECT_PAYMENT_REMINDER");
+        wrong.customer().awaitMails("OFFLINE_PAYMENT_REMINDER");
         wrong.pay();
 
         eventually()

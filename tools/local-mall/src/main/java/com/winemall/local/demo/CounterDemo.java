@@ -269,7 +269,7 @@ public final class CounterDemo extends Demo {
                 "cash for picked-up orders",
                 cash.get(),
                 collected.stream()
-                        .mapToLong(it -> it.at("/directPayment/received").asLong(0))
+                        .mapToLong(it -> it.at("/offlinePayment/received").asLong(0))
                         .sum());
         check("paid orders without a bottle", 0, whoseOrderHas("status", "PREPARING").size());
         check("bottles missing", 0, stock(wine, "missing"));

@@ -245,7 +245,7 @@ public final class InvoicesDemo extends Demo {
                 CUSTOMERS,
                 orders.stream()
                         .filter(it -> it.get("status").asString().equals("PREPARING"))
-                        .filter(it -> it.at("/directPayment/entries").size() == 1)
+                        .filter(it -> it.at("/offlinePayment/entries").size() == 1)
                         .count());
         check("invoices", CUSTOMERS, invoices.size());
         check("credit notes", REFUNDS, creditNotes.size());

@@ -775,7 +775,7 @@ class OfflinePaymentRulesTest {
         paid();
         receive(1_000);
         stored.cancelled().then(it -> it.holds().setInDoubt(true));
-        assertThat(OrderView.forStaff(stored.order).directPayment().inDoubt()).isTrue();
+        assertThat(OrderView.forStaff(stored.order).offlinePayment().inDoubt()).isTrue();
 
         record(entry(Kind.GIVEN_BACK, 1_000), false);
         stored.then(it -> it.refunds().settle(ID.value(), "in cash", "Mina"));
@@ -788,9 +788,9 @@ class OfflinePaymentRulesTest {
     void staff_see_both_the_entries_and_the_code_of_their_own_order() {
         paid();
 
-        assertThat(seenByOwner(Role.ADMIN).directPayment().entries()).hasSize(1);
+        assertThat(seenByOwner(Role.ADMIN).offlinePayment().entries()).hasSize(1);
         assertThat(seenByOwner(Role.ADMIN).pickupCode()).isEqualTo(CODE);
-        assertThat(seenByOwner(Role.CUSTOMER).directPayment().entries()).isNull();
+        assertThat(seenByOwner(Role.CUSTOMER).offlinePayment().entries()).isNull();
     }
 
     @Test
