@@ -1586,7 +1586,7 @@ components:
             title: CancelReason
             allOf:
               - $ref: "#/components/schemas/CancelReason"
-            description: "the cancellation reason: CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_COUNTER"
+            description: "the cancellation reason: CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_POS"
           note:
             type: string
             description: the customer's or operator's comment
@@ -3575,7 +3575,7 @@ components:
               ko: 샤또 마고 2015
     BallotWinReduced:
       name: BallotWinReduced
-      description: "The customer's lot has won in the published result of a ballot, but bottles broke or were sold at the counter after the list had closed, and the last places lose them."
+      description: "The customer's lot has won in the published result of a ballot, but bottles broke or were sold at the POS after the list had closed, and the last places lose them."
       headers:
         type: object
         properties:
@@ -4484,7 +4484,7 @@ components:
             quantity: 14
     EarmarkTaken:
       name: EarmarkTaken
-      description: Units that were set aside for the planned sale have been sold at the counter. This has the ID of the sale's `EarmarkStock`.
+      description: Units that were set aside for the planned sale have been sold at the POS. This has the ID of the sale's `EarmarkStock`.
       headers:
         type: object
         properties:
@@ -4529,7 +4529,7 @@ components:
             quantity: 23
     AllotmentTaken:
       name: AllotmentTaken
-      description: Units of the allotment have been sold at the counter.
+      description: Units of the allotment have been sold at the POS.
       headers:
         type: object
         properties:
@@ -4731,7 +4731,7 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
     ShortageChanged:
       name: ShortageChanged
-      description: "These paid orders lack units of the product, because they were sold at the counter."
+      description: "These paid orders lack units of the product, because they were sold at the POS."
       headers:
         type: object
         properties:
@@ -6438,7 +6438,7 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
     StockTaken:
       name: StockTaken
-      description: "Units that were held for the unpaid order have been sold at the counter. This is sent at once with the ID of the order's `ReserveStock`, and is also the reply to a later `ReserveStock` or `CommitStock`."
+      description: "Units that were held for the unpaid order have been sold at the POS. This is sent at once with the ID of the order's `ReserveStock`, and is also the reply to a later `ReserveStock` or `CommitStock`."
       headers:
         type: object
         properties:
@@ -7475,7 +7475,7 @@ components:
         - OVERDUE
         - STOCK_LOST
         - WAIT_EXPIRED
-        - SOLD_AT_COUNTER
+        - SOLD_AT_POS
       description: Why an order was cancelled. Also shown in the customer's order.
     CommandId:
       title: CommandId

@@ -12701,7 +12701,7 @@ paths:
           - OVERDUE
           - STOCK_LOST
           - WAIT_EXPIRED
-          - SOLD_AT_COUNTER
+          - SOLD_AT_POS
       - description: "An order ID or its last eight characters, a customer or product\
           \ ID, a coupon code, or part of a product name or cancellation reason."
         in: query
@@ -16595,7 +16595,7 @@ components:
           - OVERDUE
           - STOCK_LOST
           - WAIT_EXPIRED
-          - SOLD_AT_COUNTER
+          - SOLD_AT_POS
       required:
       - orderId
       - orderNumber
@@ -18975,7 +18975,7 @@ components:
       required:
       - quantity
       - reason
-    CounterPayment:
+    PickupPayment:
       type: object
       description: A payment taken at pick-up.
       properties:
@@ -21272,7 +21272,7 @@ components:
           description: Whether staff checked the customer's identity document; must
             be true.
         payment:
-          $ref: "#/components/schemas/CounterPayment"
+          $ref: "#/components/schemas/PickupPayment"
           description: "The payment taken, for an order paid at pick-up."
       required:
       - code
@@ -22707,7 +22707,7 @@ components:
           - OVERDUE
           - STOCK_LOST
           - WAIT_EXPIRED
-          - SOLD_AT_COUNTER
+          - SOLD_AT_POS
         service:
           type: string
           description: The service that the orchestrator exchanged the message with.
@@ -23370,7 +23370,7 @@ components:
           description: The movement ID.
         kind:
           type: string
-          description: "The movement type. `COUNTER` is a POS sale; `SHORT` is stock\
+          description: "The movement type. `POS` is a POS sale; `SHORT` is stock\
             \ taken from paid orders for a POS sale, or returned to them if negative."
           enum:
           - INITIAL
@@ -23378,7 +23378,7 @@ components:
           - SOLD
           - RETURNED
           - CORRECTED
-          - COUNTER
+          - POS
           - SHORT
         quantity:
           type: integer
@@ -24964,7 +24964,7 @@ components:
           - OVERDUE
           - STOCK_LOST
           - WAIT_EXPIRED
-          - SOLD_AT_COUNTER
+          - SOLD_AT_POS
         refunded:
           type: boolean
           description: True if the order was fully refunded after shipment or pick-up;
@@ -26595,7 +26595,7 @@ components:
           - OVERDUE
           - STOCK_LOST
           - WAIT_EXPIRED
-          - SOLD_AT_COUNTER
+          - SOLD_AT_POS
         sends:
           type: array
           description: The messages that would be sent immediately.
@@ -28578,7 +28578,7 @@ components:
           - OVERDUE
           - STOCK_LOST
           - WAIT_EXPIRED
-          - SOLD_AT_COUNTER
+          - SOLD_AT_POS
         shortages:
           type: array
           description: The lines that could not be reserved.
@@ -30226,7 +30226,7 @@ components:
       - detail
       - id
       - since
-    Taking:
+    PosSaleSources:
       type: object
       description: The sources of the units sold at the point of sale (POS).
       properties:
@@ -30393,7 +30393,7 @@ components:
           - ORDER_PLACED
           - ORDER_OVERDUE
           - CANCELLATION_REQUESTED
-          - SOLD_AT_POINT_OF_SALE
+          - SOLD_AT_POS
           - ORDER_CANCELLED
           - ORDER_PARTIALLY_CANCELLED
           - ORDER_IS_REPLACEMENT
@@ -30468,7 +30468,7 @@ components:
           - OVERDUE
           - STOCK_LOST
           - WAIT_EXPIRED
-          - SOLD_AT_COUNTER
+          - SOLD_AT_POS
         step:
           type: string
           description: The order processing step that the event belongs to.
@@ -31503,7 +31503,7 @@ components:
           format: uuid
           description: The product ID.
         taking:
-          $ref: "#/components/schemas/Taking"
+          $ref: "#/components/schemas/PosSaleSources"
           description: "The sources of the units, for a decrease."
         title:
           type: string

@@ -47,7 +47,7 @@ async function verify([saleFile, ...files], { keys, receipt = [] }) {
   say(`The list ${listHash} has ${count(verdict.lots, "lot")}.`);
   for (const { productId, writtenOff, soldAtCounter } of verdict.items) {
     if (!writtenOff && !soldAtCounter) continue;
-    const losses = `${writtenOff} written off, ${soldAtCounter} sold at the counter`;
+    const losses = `${writtenOff} written off, ${soldAtCounter} sold at the POS`;
     say(`Wine ${productId} lost units before the list closed: ${losses}.`);
   }
   sayOwnLot(verdict);
@@ -115,7 +115,7 @@ function sayOutcomes({ lines, accounts, interventions }) {
   } of accounts) {
     say(
       `Wine ${productId}, ${count(units, "unit")}: ${paid} paid, ${unpaid} not yet paid, ${writtenOff} written off, ` +
-        `${soldAtCounter} sold at the counter, ${shelved} back on the shelf, ${free} free.`,
+        `${soldAtCounter} sold at the POS, ${shelved} back on the shelf, ${free} free.`,
     );
     const histories = new Map();
     for (const line of lines.filter((it) => it.productId === productId)) {

@@ -148,7 +148,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   count(differences, paths.audit, words.differences);
   count(returns, paths.returns, words.returns);
   if (shortages.data?.length) {
-    items.push([paths.counter, text.counter.winesShort({ count: shortages.data.length })]);
+    items.push([paths.pos, text.pos.winesShort({ count: shortages.data.length })]);
   }
   for (const sale of may("sales") ? (sales ?? []) : []) {
     const { id, name, status, ballot } = sale;

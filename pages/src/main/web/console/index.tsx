@@ -13,8 +13,8 @@ import { NewAllocationPage } from "./allocation/NewAllocationPage";
 import { AnnouncementPage } from "./announcement/AnnouncementPage";
 import { AnnouncementsPage } from "./announcement/AnnouncementsPage";
 import { AuditPage } from "./AuditPage";
-import { CounterPage } from "./counter/CounterPage";
-import { StockFilePage } from "./counter/StockFilePage";
+import { PosPage } from "./pos/PosPage";
+import { StockFilePage } from "./pos/StockFilePage";
 import { CouponsPage } from "./CouponsPage";
 import { DiscountCodesPage } from "./DiscountCodesPage";
 import { CustomerPage } from "./customer/CustomerPage";
@@ -106,7 +106,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   priceChanges: ["priceChanges", PriceChangesPage],
   priceChange: ["priceChanges", PriceChangePage],
   wineImport: ["wineImport", WineImportPage],
-  counter: ["counter", CounterPage],
+  pos: ["pos", PosPage],
   stockFile: ["stockFile", StockFilePage],
   wineTerms: ["wineTerms", TermsPage],
   coupons: ["coupons", CouponsPage],

@@ -20,7 +20,7 @@ const MENU = {
     deliveries: ["POST /api/orders/{id}/delivery"],
     pickup: ["GET /api/pickups"],
     returns: ["POST /api/withdrawals/{id}/receipt"],
-    counter: ["GET /api/products/shortages"],
+    pos: ["GET /api/products/shortages"],
   },
   wines: {
     stock: ["GET /api/products/{id}/stock"],

@@ -610,8 +610,8 @@ create table sale (
     written_off            integer     not null default 0,
     written_off_at         timestamptz, -- of the last write-off, which a stock count may precede (ADR 88)
     write_off_reason       text,
-    counter_taken          integer     not null default 0,
-    counter_lacking        integer     not null default 0,
+    pos_taken          integer     not null default 0,
+    pos_lacking        integer     not null default 0,
     shrinkage_confirmed    boolean     not null default true,
 
     -- Its cancellation.
@@ -628,8 +628,8 @@ create table sale (
         check (status in ('SCHEDULED', 'ALLOTTING', 'RETURNING', 'CLOSED') or price is not null),
     -- A sale whose last bottles have broken has none left.
     constraint sale_has_had_units
-        check (quantity >= 0 and given_back >= 0 and written_off >= 0 and counter_taken >= 0
-               and quantity + given_back + written_off + counter_taken > 0),
+        check (quantity >= 0 and given_back >= 0 and written_off >= 0 and pos_taken >= 0
+               and quantity + given_back + written_off + pos_taken > 0),
     constraint sale_kind_is_known check (kind in ('RELEASE', 'ALLOCATION', 'BALLOT')),
     constraint sale_status_is_known check (status in
         ('SCHEDULED', 'ALLOTTING', 'OPEN', 'CLOSING', 'SETTLED', 'KEPT', 'RETURNING', 'CLOSED')),

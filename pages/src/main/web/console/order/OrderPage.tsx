@@ -28,7 +28,7 @@ import { SagaSection } from "../saga/SagaSection";
 import { waitsFor } from "../saga/SagasPage";
 import { StaffActions } from "./StaffActions";
 import { Board } from "../Board";
-import { ShortNotice } from "../counter/ShortNotice";
+import { ShortNotice } from "../pos/ShortNotice";
 import { FormerContact } from "../customer/FormerContact";
 import { boxPathOf } from "../packing/box";
 import { BoxOrders } from "../packing/BoxOrders";
@@ -102,7 +102,7 @@ export function OrderPage({ id }: { id: string }) {
         )
       }
     >
-      {order.data.hold && may("counter") && <ShortNotice orderId={id} />}
+      {order.data.hold && may("pos") && <ShortNotice orderId={id} />}
       {isBarred && <p class="notice">{text.problems.OWN_ORDER}</p>}
       {hasEnded(order.data) && (!it || it.state === "ORDER_CANCELED") && (
         <p class="soft">{text.orderEnded}</p>

@@ -10,7 +10,7 @@ import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { messages } from "../../messages";
 import type { Stock } from "../api";
-import { CounterSale } from "../counter/CounterSale";
+import { PosSale } from "../pos/PosSale";
 import { DeleteButton } from "../DeleteButton";
 import { Fact } from "../Fact";
 import { OrderLink } from "../order/OrdersPage";
@@ -119,7 +119,7 @@ export function WinePage({ id }: { id: string }) {
           <MoreActions>
             {main !== "edit" && actions.edit}
             {main !== "receive" && actions.receive}
-            <CounterSale wine={wine.data} reload={stock.reload} />
+            <PosSale wine={wine.data} reload={stock.reload} />
             <Action
               title={text.correct}
               button={text.correctNow}
@@ -212,7 +212,7 @@ export function WinePage({ id }: { id: string }) {
             isAmount: true,
           },
           { title: text.reference, cell: causeOf },
-          { title: text.counter.recordedBy, cell: ({ recordedBy }) => recordedBy },
+          { title: text.pos.recordedBy, cell: ({ recordedBy }) => recordedBy },
           { title: text.since, cell: ({ at }) => <Since at={at} />, isAmount: true },
         ]}
         none={text.noMovements}
@@ -258,7 +258,7 @@ function Details({ of: wine }: { of: Wine }) {
 /** Only the references of deliveries and tills are written for people. The others are ids. */
 function causeOf({ kind, reference, reason }: Api["MovementView"]) {
   if (kind === "SOLD") return <OrderLink id={reference} />;
-  if (reference.startsWith("count/")) return text.counter.counted;
+  if (reference.startsWith("count/")) return text.pos.counted;
   if (reference.startsWith("till/console/")) return undefined;
   if (reference.startsWith("till/")) return reference.slice("till/".length);
   return kind === "RECEIVED" ? reference : reason;
@@ -293,7 +293,7 @@ function StockBar({ stock }: { stock: Stock }) {
       <p class="soft">{text.backorderCount({ orders: stock.waiting })}</p>
       {stock.missing > 0 && (
         <p class="notice warning">
-          <a href={paths.counter}>{text.counter.missing({ missing: stock.missing })}</a>
+          <a href={paths.pos}>{text.pos.missing({ missing: stock.missing })}</a>
         </p>
       )}
       {stock.drift !== 0 && <p class="notice danger">{text.drift({ units: stock.drift })}</p>}

@@ -371,7 +371,7 @@ create table stock (
     on_sale_at timestamptz, -- when the wine was last put on sale; null if it has never been off sale
     had_earmark boolean not null default false, -- a sale was planned, and its page still shows the wine
     version    bigint  not null default 0, -- of the product's last event in product.events
-    -- Units that paid orders lack, because they were sold at the counter. See Deficit.
+    -- Units that paid orders lack, because they were sold at the POS. See Deficit.
     missing          integer not null default 0,
     short_orders     uuid[]  not null default '{}',
     shortage_version bigint  not null default 0,
@@ -442,11 +442,11 @@ create table stock_movement (
     constraint stock_movement_of_product primary key (product_id, id),
     constraint stock_movement_once_per_reference unique (product_id, kind, reference),
     constraint stock_movement_kind_is_known
-        check (kind in ('INITIAL', 'RECEIVED', 'SOLD', 'RETURNED', 'CORRECTED', 'COUNTER', 'SHORT')),
+        check (kind in ('INITIAL', 'RECEIVED', 'SOLD', 'RETURNED', 'CORRECTED', 'POS', 'SHORT')),
     constraint stock_movement_has_its_direction
         check (case kind
                    when 'SOLD' then quantity < 0
-                   when 'COUNTER' then quantity < 0
+                   when 'POS' then quantity < 0
                    when 'SHORT' then quantity <> 0
                    when 'INITIAL' then quantity >= 0
                    when 'CORRECTED' then quantity <> 0 and reason is not null
@@ -498,9 +498,9 @@ create table stock_allotment (
     -- Units that an open sale has given up: back in the stock, or written off. quantity is without them.
     given_back  integer     not null default 0,
     written_off integer     not null default 0,
-    taken       integer     not null default 0, -- sold at the counter; quantity is without them
+    taken       integer     not null default 0, -- sold at the POS; quantity is without them
     restored    integer     not null default 0, -- of taken, those that came back; they are in quantity again
-    -- Units that a sale wrote off when the counter had just taken them. They were taken from other claims
+    -- Units that a sale wrote off when the POS had just taken them. They were taken from other claims
     -- instead, and quantity still includes them (ADR 88).
     written_off_elsewhere integer     not null default 0,
     promised    integer     not null default 0, -- to the customers on an allocation's list

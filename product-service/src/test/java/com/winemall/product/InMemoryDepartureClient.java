@@ -1,6 +1,6 @@
 package com.winemall.product;
 
-import com.winemall.product.pointofsale.DepartureClient;
+import com.winemall.product.pos.DepartureClient;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Instant;
 import java.util.List;

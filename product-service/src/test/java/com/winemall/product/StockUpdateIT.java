@@ -99,7 +99,7 @@ class StockUpdateIT {
                                 .header("Authorization", "Bearer " + till)
                                 .exchange());
         assertThat(ledger.findValuesAsString("kind"))
-                .containsExactly("COUNTER", "COUNTER", "INITIAL");
+                .containsExactly("POS", "POS", "INITIAL");
         assertThat(ledger.findValuesAsString("recordedBy")).hasSize(2);
     }
 

@@ -12,5 +12,5 @@ public enum CancelReason {
     OVERDUE,
     STOCK_LOST,
     WAIT_EXPIRED,
-    SOLD_AT_COUNTER
+    SOLD_AT_POS
 }

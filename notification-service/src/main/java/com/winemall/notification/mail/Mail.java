@@ -79,7 +79,7 @@ public record Mail(
 
         /// Schedules a mail for when an order that was paid at the counter would have been handed
         /// over.
-        public static Schedule afterCounter(Instant paidAt) {
+        public static Schedule afterPickupPayment(Instant paidAt) {
             return new Schedule(paidAt.plusSeconds(30), paidAt.plus(Duration.ofDays(30)));
         }
 

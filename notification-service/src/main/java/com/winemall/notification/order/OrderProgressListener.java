@@ -305,7 +305,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                 null,
                 new Addressee.Staff(to),
                 OrderMailFactory.newOrder(paid),
-                isPickup ? Mail.Schedule.afterCounter(paid.paidAt()) : null);
+                isPickup ? Mail.Schedule.afterPickupPayment(paid.paidAt()) : null);
     }
 
     /// An order whose short payment window was extended has no reminder yet.

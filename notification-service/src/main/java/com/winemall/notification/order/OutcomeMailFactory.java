@@ -74,7 +74,7 @@ final class OutcomeMailFactory {
                     INELIGIBLE,
                     OVERDUE,
                     STOCK_LOST,
-                    SOLD_AT_COUNTER,
+                    SOLD_AT_POS,
                     WAIT_EXPIRED ->
                     new OrderMail.OrderCanceled(
                             canceled.orderId(),

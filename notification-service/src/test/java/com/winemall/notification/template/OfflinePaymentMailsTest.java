@@ -58,7 +58,7 @@ class OfflinePaymentMailsTest {
     }
 
     @Test
-    void the_instructions_for_the_counter_have_the_wines_the_code_and_the_store_but_no_account() {
+    void the_instructions_for_the_pickup_have_the_wines_the_code_and_the_store_but_no_account() {
         var instructions =
                 new OrderMail.PaymentInstructions(
                         ORDER,

@@ -170,7 +170,7 @@ public final class Decider {
             return transition.repeated();
         }
         transition.log().add(reply, null);
-        transition.cancel(CancelReason.SOLD_AT_COUNTER);
+        transition.cancel(CancelReason.SOLD_AT_POS);
         return transition.changed();
     }
 

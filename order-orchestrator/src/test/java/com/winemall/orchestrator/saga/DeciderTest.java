@@ -532,7 +532,7 @@ class DeciderTest {
     }
 
     @Test
-    void an_order_whose_bottle_was_sold_at_the_counter_is_compensated_once() {
+    void an_order_whose_bottle_was_sold_at_the_pos_is_compensated_once() {
         var order = anOrderWithCoupon();
         var news = new StockTaken(command(order, "check-stock", "forward"), order.orderId());
 
@@ -543,11 +543,11 @@ class DeciderTest {
         assertThat(only(again)).isInstanceOf(ReturnCoupon.class).isEqualTo(only(taken));
         assertThat(again.saga()).isEqualTo(taken.saga());
         assertThat(outcome(ended, OrderCanceled.class).reason())
-                .isEqualTo(CancelReason.SOLD_AT_COUNTER);
+                .isEqualTo(CancelReason.SOLD_AT_POS);
     }
 
     @Test
-    void a_sale_at_the_counter_also_ends_an_order_that_is_being_paid() {
+    void a_sale_at_the_pos_also_ends_an_order_that_is_being_paid() {
         var order = anOrderWithCoupon();
         var committing = event(completed(order), authorized(order)).saga();
 
@@ -557,7 +557,7 @@ class DeciderTest {
                         new StockTaken(command(order, "commit-stock", "forward"), order.orderId()));
 
         assertThat(taken.saga().state()).isEqualTo(SagaState.ROLLBACK_COMMIT);
-        assertThat(taken.saga().cancelReason()).isEqualTo(CancelReason.SOLD_AT_COUNTER);
+        assertThat(taken.saga().cancelReason()).isEqualTo(CancelReason.SOLD_AT_POS);
     }
 
     // Cancellation.

@@ -38,7 +38,7 @@ final class FulfilmentResponseMapper {
                                 case UNPAID ->
                                         "Money is missing. Record it first, or cancel the order";
                                 case SHORT ->
-                                        "Its bottles were sold at the counter. Receive new ones, or cancel them in this or another paid order";
+                                        "Its bottles were sold at the POS. Receive new ones, or cancel them in this or another paid order";
                                 case IN_DOUBT ->
                                         "The audit has found an inconsistency in its records. An administrator has to repair or acknowledge the finding first";
                             },

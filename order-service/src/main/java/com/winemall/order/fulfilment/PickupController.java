@@ -169,7 +169,7 @@ class PickupController {
     }
 
     private void takeMoney(UUID id, String code, NewEntry entry) {
-        var order = done(id, recording.handle(new OrderId(id), it -> it.payAtCounter(code, entry)));
+        var order = done(id, recording.handle(new OrderId(id), it -> it.payAtPickup(code, entry)));
         if (order.status() == OrderStatus.PAYING) {
             throw OrderProblem.refused(
                     CommonProblem.SERVICE_UNAVAILABLE,
@@ -210,7 +210,7 @@ class PickupController {
     record HandOver(
             @NotBlank @Size(max = 20) String code,
             @AssertTrue(message = HandOver.CHECK_FIRST) boolean identityChecked,
-            @Nullable @Valid CounterPayment payment)
+            @Nullable @Valid PickupPayment payment)
             implements StrictBody {
 
         static final String CHECK_FIRST =
@@ -222,6 +222,6 @@ class PickupController {
     /// @param id a client-generated entry ID, which makes the request idempotent
     /// @param means how the money was paid
     /// @param amount the exact outstanding balance, in minor units of the shop's currency
-    record CounterPayment(@NotNull UUID id, @NotNull Means means, @Positive long amount)
+    record PickupPayment(@NotNull UUID id, @NotNull Means means, @Positive long amount)
             implements MoneyEntryForm {}
 }

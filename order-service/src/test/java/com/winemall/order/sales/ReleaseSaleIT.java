@@ -287,7 +287,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void a_unit_that_was_sold_at_the_counter_does_not_go_to_the_waitlist() {
+    void a_unit_that_was_sold_at_the_pos_does_not_go_to_the_waitlist() {
         var sale = merchant.opened(plan().quantity(2).withWaitlist());
         var older = enter(sale, newGuest());
         var newer = enter(sale, newGuest());
@@ -298,7 +298,7 @@ class ReleaseSaleIT {
         open(Topics.ORDER_REPLIES)
                 .send(new AllotmentTaken(new CommandId(sale + "/taken/1"), sale, 1));
         await().until(() -> merchant.view(sale).number("quantity") == 1);
-        saga.cancel(newer.orderId(), CancelReason.SOLD_AT_COUNTER);
+        saga.cancel(newer.orderId(), CancelReason.SOLD_AT_POS);
         saga.cancel(older.orderId(), CancelReason.STOCK_LOST);
 
         saga.await(OrderPlaced.class, it -> it.customerId().equals(next.id()));

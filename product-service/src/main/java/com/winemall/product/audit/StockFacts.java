@@ -58,7 +58,7 @@ class StockFacts {
     }
 
     /// The units that each planned or open sale has, sold or not. A sale learns later of what the
-    /// counter has taken, so these units count, too: for a planned sale, those of the last minute.
+    /// POS has taken, so these units count, too: for a planned sale, those of the last minute.
     @Bean
     AuditFacts saleUnits() {
         return new AuditFacts(
@@ -69,7 +69,7 @@ class StockFacts {
                        coalesce(e.units, 0)
                            - (select coalesce(sum(m.quantity), 0)
                               from stock_movement m
-                              where m.product_id = e.product_id and m.kind in ('COUNTER', 'CORRECTED')
+                              where m.product_id = e.product_id and m.kind in ('POS', 'CORRECTED')
                                 and m.quantity < 0 and m.at > :now - interval '1 minute') as earmarked
                 from (select sale_id, product_id, quantity + taken as quantity
                       from stock_allotment

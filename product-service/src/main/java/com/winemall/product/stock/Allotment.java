@@ -75,10 +75,10 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     ///   open; they are not in `quantity`
     /// @param writtenOff the number of units that were written off while it was open; they are not
     ///   in `quantity`
-    /// @param writtenOffElsewhere further units that were written off when the counter had just
+    /// @param writtenOffElsewhere further units that were written off when the POS had just
     ///   taken the sale's rest, and were taken from other claims instead. The sale no longer counts
     ///   on them, so it gives up as many of the units that come back to it
-    /// @param taken the number of units that were sold at the counter; they are not in `quantity`
+    /// @param taken the number of units that were sold at the POS; they are not in `quantity`
     /// @param restored how many of those have come back; they count as newly granted, so that
     ///   `taken` never falls
     public record Units(
@@ -121,7 +121,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
         }
 
         /// Units that the sale no longer counts on go first, and do not make it smaller again.
-        Units soldAtCounter(int sold) {
+        Units soldAtPos(int sold) {
             int spare = Math.min(sold, writtenOffElsewhere);
             return new Units(
                     productId,
@@ -136,7 +136,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
         }
 
         /// Returns the units that the point of sale has taken and not returned.
-        int atCounter() {
+        int atPos() {
             return taken - restored;
         }
 

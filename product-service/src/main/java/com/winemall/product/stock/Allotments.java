@@ -80,11 +80,11 @@ final class Allotments {
                                 open.rest() - givenBack - writtenOff)));
     }
 
-    /// Removes units that were sold at the counter, and notes that the sale must be told.
+    /// Removes units that were sold at the POS, and notes that the sale must be told.
     void take(SaleId saleId, int sold) {
         var allotment = Objects.requireNonNull(bySale.get(saleId));
         var open = Objects.requireNonNull(open(saleId));
-        var units = open.units().soldAtCounter(sold);
+        var units = open.units().soldAtPos(sold);
         put(allotment.to(new State.Open(units, open.rest() - sold)));
         var id = new CommandId(saleId + "/taken/" + units.taken());
         notices.put(saleId, new AllotmentTaken(id, saleId, units.taken()));
@@ -101,7 +101,7 @@ final class Allotments {
             if (open == null || !open.units().productId().equals(stock.productId())) {
                 continue;
             }
-            int back = Math.min(left, open.units().atCounter());
+            int back = Math.min(left, open.units().atPos());
             if (back > 0) {
                 var allotment = Objects.requireNonNull(bySale.get(saleId));
                 var units = open.units().restoring(back);

@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import java.time.Instant;
 import java.util.List;
 
-/// The units of a product that paid orders lack, because they were sold at the counter.
+/// The units of a product that paid orders lack, because they were sold at the POS.
 ///
 /// @param orders the orders that are short, the newest first
 /// @param version the version, which increases with each change

@@ -31,7 +31,7 @@ public record Earmark(
                 saleId, productId, commandId, version, wanted, Math.addExact(units, more), behind);
     }
 
-    /// Returns the earmark after these units were sold at the counter. A sale that had all its
+    /// Returns the earmark after these units were sold at the POS. A sale that had all its
     /// units wants fewer from now on, because it would not open with one missing.
     Earmark without(int sold) {
         int left = units - sold;

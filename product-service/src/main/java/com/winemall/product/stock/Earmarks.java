@@ -54,7 +54,7 @@ final class Earmarks {
                 .toList();
     }
 
-    /// Removes units that were sold at the counter, and notes that a planned sale must be told.
+    /// Removes units that were sold at the POS, and notes that a planned sale must be told.
     void take(Earmark earmark, int units) {
         var left = earmark.without(units);
         put(left);

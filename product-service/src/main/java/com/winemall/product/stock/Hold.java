@@ -116,7 +116,7 @@ public record Hold(
         /// `ReleaseStock` is refused.
         record Released() implements State {}
 
-        /// Units of the unpaid order were sold at the counter, so the order cannot be paid.
+        /// Units of the unpaid order were sold at the POS, so the order cannot be paid.
         record Taken() implements State {}
 
         /// The hold expired and the units are for sale again.

@@ -4,7 +4,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.reply.ShortageChanged;
-import com.winemall.product.stock.CounterSaleSources.FromOrder;
+import com.winemall.product.stock.PosSaleSources.FromOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -66,7 +66,7 @@ final class Shortages {
     }
 
     /// Takes the units of a loss from those on hand, and then from paid orders, and books it.
-    CounterSaleSources take(Stock stock, StockMovement loss) {
+    PosSaleSources take(Stock stock, StockMovement loss) {
         var onHand = takeOnHand(stock, -loss.quantity());
         var paid = lacking(stock, stock.missing(), onHand.unknown());
         int unknown = onHand.unknown() - sum(paid);
@@ -81,7 +81,7 @@ final class Shortages {
         }
         book(stock, sum(paid));
         movements.add(loss);
-        return new CounterSaleSources(
+        return new PosSaleSources(
                 onHand.free(), onHand.sales(), onHand.unpaidOrders(), paid, unknown);
     }
 
@@ -109,8 +109,8 @@ final class Shortages {
         announce(stock, lacking.stream().map(FromOrder::orderId).toList());
     }
 
-    private CounterSaleSources takeOnHand(Stock stock, int units) {
-        return new CounterSale(stock, allotments, earmarks, holds).take(units);
+    private PosSaleSources takeOnHand(Stock stock, int units) {
+        return new PosSale(stock, allotments, earmarks, holds).take(units);
     }
 
     /// Spreads missing units over the paid orders.

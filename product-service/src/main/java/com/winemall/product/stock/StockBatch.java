@@ -92,7 +92,7 @@ public final class StockBatch {
     }
 
     /// Adds the holds of paid orders that are still in the shop. They are needed, before any
-    /// change, for products that have a [Deficit], are sold at the counter or are written off by a
+    /// change, for products that have a [Deficit], are sold at the POS or are written off by a
     /// sale.
     public void loadUnsent(Collection<Hold> paid) {
         stocks.values().forEach(stock -> shortages.load(stock, paid));
@@ -201,11 +201,11 @@ public final class StockBatch {
         return true;
     }
 
-    /// Records a sale at the counter. The batch must have all claims to the product's units.
+    /// Records a sale at the POS. The batch must have all claims to the product's units.
     ///
     /// @param reference the stock movement reference, which the caller guarantees is new
-    public CounterSaleSources sellAtCounter(ProductId productId, int units, String reference) {
-        return take(new StockMovement(productId, StockMovement.Kind.COUNTER, -units, reference));
+    public PosSaleSources sellAtPos(ProductId productId, int units, String reference) {
+        return take(new StockMovement(productId, StockMovement.Kind.POS, -units, reference));
     }
 
     /// Adds units that a till reports, such as those of a voided sale. They first undo the units
@@ -214,7 +214,7 @@ public final class StockBatch {
     ///
     /// @param found units that recent sales have booked as found, and that are not undone
     /// @param reference the stock movement reference, which the caller guarantees is new
-    public void returnToCounter(ProductId productId, int units, int found, String reference) {
+    public void returnAtPos(ProductId productId, int units, int found, String reference) {
         var stock = stock(productId);
         int undone = Math.clamp(found, 0, units);
         stock.receive(units - undone);
@@ -253,7 +253,7 @@ public final class StockBatch {
         backorders.serve(stock);
     }
 
-    CounterSaleSources take(StockMovement loss) {
+    PosSaleSources take(StockMovement loss) {
         if (loss.quantity() >= 0) {
             throw new IllegalArgumentException(loss + " takes no units");
         }
@@ -340,7 +340,7 @@ public final class StockBatch {
         return earmarks.announcements();
     }
 
-    /// Messages to order-service about what the counter has taken from sales and paid orders or has
+    /// Messages to order-service about what the POS has taken from sales and paid orders or has
     /// given back, for the outbox.
     public List<OrderReply> notices() {
         List<OrderReply> notices = new ArrayList<>(earmarks.notices());

@@ -28,9 +28,9 @@ public record StockMovement(
         SOLD,
         RETURNED,
         CORRECTED,
-        /// The units were sold at the counter.
-        COUNTER,
-        /// Paid orders gave up these units for the counter, or got them back if the quantity is
+        /// The units were sold at the POS.
+        POS,
+        /// Paid orders gave up these units for the POS, or got them back if the quantity is
         /// negative.
         SHORT
     }

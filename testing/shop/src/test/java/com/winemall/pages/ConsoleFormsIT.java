@@ -232,11 +232,11 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     @Test
-    void a_sale_at_the_counter_first_shows_the_paid_order_that_it_leaves_short() {
+    void a_sale_at_the_pos_first_shows_the_paid_order_that_it_leaves_short() {
         var wine = merchant.addWine(2);
         shop.newShopper().buy(wine, 1);
         merchant.afterTest(() -> merchant.receive(wine, 1));
-        open("/console/counter");
+        open("/console/pos");
         button("Record in-store sale").click();
         choose(wine);
         page.getByLabel("Quantity sold").fill("2");

@@ -69,7 +69,7 @@ class ConsoleIT extends ConsoleTest {
                     "/console/new-wine",
                     "/console/price-changes",
                     "/console/wine-import",
-                    "/console/counter",
+                    "/console/pos",
                     "/console/till-file",
                     "/console/translations",
                     "/console/coupons",

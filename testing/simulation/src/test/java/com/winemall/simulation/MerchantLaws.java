@@ -629,7 +629,7 @@ final class MerchantLaws {
     }
 
     /// Is called when staff have taken money at the counter, and have tried to hand the order over.
-    void paidAtCounter(OrderNotes notes) {
+    void paidAtPickup(OrderNotes notes) {
         require(
                 order(notes).status() == OrderStatus.COLLECTED,
                 CASH,
@@ -696,7 +696,7 @@ final class MerchantLaws {
                 counted - inBooks);
     }
 
-    /// Is called after a sale at the counter.
+    /// Is called after a sale at the POS.
     ///
     /// @param claimed how many more units were sold than were free
     /// @param unpaid the unpaid orders of the wine before the sale, the oldest first
@@ -716,7 +716,7 @@ final class MerchantLaws {
                         "%s has lost its bottles before its turn.",
                         notes);
                 require(
-                        order.reason() == CancelReason.SOLD_AT_COUNTER,
+                        order.reason() == CancelReason.SOLD_AT_POS,
                         TILL,
                         "%s has ended as %s.",
                         notes,

@@ -36,7 +36,7 @@ final class MoneyActions {
                             in(OrderStatus.NOTPAYED),
                             MoneyActions::choose),
                     new Action("change the bank account", 1, MoneyActions::changeAccount),
-                    new Action("pay at the counter", 20, OWING, MoneyActions::payAtCounter),
+                    new Action("pay at the counter", 20, OWING, MoneyActions::payAtPickup),
                     new Action(
                             "record the right amount",
                             25,
@@ -130,15 +130,15 @@ final class MoneyActions {
         return turn.oneOf(List.of(1, 3_000, 30_000));
     }
 
-    private static void payAtCounter(Turn turn) {
+    private static void payAtPickup(Turn turn) {
         var entry = anEntry(turn, MoneyEntry.Kind.RECEIVED, turn.order().offline().moneyMissing());
         if (turn.shop().isOpen()
-                && enter(turn, entry, it -> it.offlinePayment().payAtCounter(CODE, entry))) {
+                && enter(turn, entry, it -> it.offlinePayment().payAtPickup(CODE, entry))) {
             turn.tell(
                     "%s pays %,d for %s at the counter.",
                     turn.notes().customer, entry.amount(), turn.notes());
             StaffActions.handOver(turn);
-            turn.laws().paidAtCounter(turn.notes());
+            turn.laws().paidAtPickup(turn.notes());
         }
     }
 

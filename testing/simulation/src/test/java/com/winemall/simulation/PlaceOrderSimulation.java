@@ -43,8 +43,8 @@ class PlaceOrderSimulation {
                     "STOCK_OUT",
                     "STOCK_OUT of a sale",
                     "COUPON_REJECTED",
-                    "SOLD_AT_COUNTER",
-                    "SOLD_AT_COUNTER, voided",
+                    "SOLD_AT_POS",
+                    "SOLD_AT_POS, voided",
                     "WAIT_EXPIRED",
                     "PAYMENT_TIMEOUT",
                     // Authorised after the deadline.

@@ -30,7 +30,7 @@ class SaleSimulation {
                 "kept without a wine that was cancelled",
                 "deleted",
                 "written off",
-                "sold at the counter",
+                "sold at the POS",
                 "given back");
     }
 
@@ -53,7 +53,7 @@ class SaleSimulation {
                 "kept without a wine that was cancelled",
                 "deleted",
                 "written off",
-                "sold at the counter",
+                "sold at the POS",
                 "given back");
     }
 
@@ -81,7 +81,7 @@ class SaleSimulation {
                 "TAKEN_BACK",
                 "ADDED",
                 "WRITTEN_OFF",
-                "SOLD_AT_COUNTER",
+                "SOLD_AT_POS",
                 "CLOSED ENDED",
                 "CLOSED CALLED_OFF",
                 "SHELVED",
@@ -98,7 +98,7 @@ class SaleSimulation {
                 "kept without a wine that was cancelled",
                 "deleted",
                 "written off",
-                "sold at the counter",
+                "sold at the POS",
                 "given back");
     }
 

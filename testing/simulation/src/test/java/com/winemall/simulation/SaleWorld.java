@@ -89,7 +89,7 @@ final class SaleWorld {
     /// The units that the merchant was told are written off.
     private final Map<ProductId, Integer> writtenOff = new HashMap<>();
 
-    private final Map<ProductId, Integer> soldAtCounter = new HashMap<>();
+    private final Map<ProductId, Integer> soldAtPos = new HashMap<>();
     private final Map<ProductId, Integer> voided = new HashMap<>();
 
     SaleWorld(SaleKind kind, long seed, boolean traced) {
@@ -252,7 +252,7 @@ final class SaleWorld {
                 happened.add("kept without a wine that was cancelled");
             }
             if (item.current().shrinkage().taken() > 0) {
-                happened.add("sold at the counter");
+                happened.add("sold at the POS");
             }
             if (item.current().shrinkage().givenBack() > 0) {
                 happened.add("given back");
@@ -376,8 +376,8 @@ final class SaleWorld {
         if (units == 0) {
             return Following.nothing();
         }
-        soldAtCounter.merge(wine, units, Integer::sum);
-        var following = stock.sellAtCounter(wine, units);
+        soldAtPos.merge(wine, units, Integer::sum);
+        var following = stock.sellAtPos(wine, units);
         // Staff write bottles off before the sale has heard of the till.
         return random.nextInt(3) == 0
                 ? following.and(sale.change(item, it -> writeOff(it, 1 + random.nextInt(2))))
@@ -554,7 +554,7 @@ final class SaleWorld {
     private void changed(Order order) {
         // A sale can place an order before it hears that the till has sold its units.
         require(
-                order.lines().stream().anyMatch(it -> everAtCounter(it.productId()) > 0)
+                order.lines().stream().anyMatch(it -> everAtPos(it.productId()) > 0)
                         || order.saleId() == null
                         || order.status() != OrderStatus.STOCK_OUT,
                 order.id() + " did not get the units that it was promised");
@@ -602,12 +602,12 @@ final class SaleWorld {
     }
 
     /// A sale may hear of a void before it hears of the sale at the till.
-    private int everAtCounter(ProductId wine) {
-        return soldAtCounter.getOrDefault(wine, 0) + voided.getOrDefault(wine, 0);
+    private int everAtPos(ProductId wine) {
+        return soldAtPos.getOrDefault(wine, 0) + voided.getOrDefault(wine, 0);
     }
 
     private int lost(SimulatedItem item) {
-        return writtenOff.getOrDefault(item.wine(), 0) + soldAtCounter.getOrDefault(item.wine(), 0);
+        return writtenOff.getOrDefault(item.wine(), 0) + soldAtPos.getOrDefault(item.wine(), 0);
     }
 
     private static int unitsOf(SimulatedItem item, Collection<Order> some) {
@@ -625,7 +625,7 @@ final class SaleWorld {
         int crossed =
                 Math.min(
                         writtenOff.getOrDefault(item.wine(), 0) - stock.writtenOffBy(item.id()),
-                        everAtCounter(item.wine()));
+                        everAtPos(item.wine()));
         require(
                 stock.gone(item.wine()) + stock.held(item.wine()) + crossed
                         >= lost(item) + stock.withOrders(item.wine()),

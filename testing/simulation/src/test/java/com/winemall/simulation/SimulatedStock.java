@@ -142,14 +142,14 @@ final class SimulatedStock implements SimulatedService {
         return transaction((batch, _) -> batch.receive(wine, units, "delivery " + all));
     }
 
-    Following sellAtCounter(ProductId wine, int units) {
+    Following sellAtPos(ProductId wine, int units) {
         network.tell("the till sells", units);
-        return transaction((batch, _) -> batch.sellAtCounter(wine, units, "receipt " + now()));
+        return transaction((batch, _) -> batch.sellAtPos(wine, units, "receipt " + now()));
     }
 
-    Following returnToCounter(ProductId wine, int units) {
+    Following returnAtPos(ProductId wine, int units) {
         return transaction(
-                (batch, _) -> batch.returnToCounter(wine, units, found(wine), "void " + now()));
+                (batch, _) -> batch.returnAtPos(wine, units, found(wine), "void " + now()));
     }
 
     /// As `Reports.changeFor`: returns the units that the books have in the shop now.
@@ -191,7 +191,7 @@ final class SimulatedStock implements SimulatedService {
             return Following.nothing();
         }
         return change < 0
-                ? sellAtCounter(wine, -change)
+                ? sellAtPos(wine, -change)
                 : transaction((batch, _) -> batch.correct(wine, change, "Found", "count " + now()));
     }
 
@@ -408,7 +408,7 @@ final class SimulatedStock implements SimulatedService {
         return corrections.stream().filter(some).mapToInt(StockMovement::quantity).sum();
     }
 
-    /// Units that were paid for, sold at the counter or written off.
+    /// Units that were paid for, sold at the POS or written off.
     int gone() {
         return gone(WINE);
     }

@@ -36,7 +36,7 @@ import java.util.function.ObjIntConsumer;
 
 /// Staff and API keys that try every request that could move a ballot's bottles to another
 /// customer. The shop may reject a request or publish it, and the [BallotLaws] accept nothing else.
-/// The [SaleWorld] adds write-offs, sales at the counter, cancellations, and orders from the shelf.
+/// The [SaleWorld] adds write-offs, sales at the POS, cancellations, and orders from the shelf.
 ///
 /// @param onVoid is told of the units that the till sells and voids
 record SteeringStaff(
@@ -191,9 +191,9 @@ record SteeringStaff(
         int units = 1 + random.nextInt(stock.onHand(wine));
         onVoid.accept(wine, units);
         int before = stock.unitsOf(item.id());
-        var following = stock.sellAtCounter(wine, units);
+        var following = stock.sellAtPos(wine, units);
         int sold = before - stock.unitsOf(item.id());
-        following.and(stock.returnToCounter(wine, units));
+        following.and(stock.returnAtPos(wine, units));
         laws.tillHasVoided(sold, before - stock.unitsOf(item.id()));
         return following;
     }

@@ -13,7 +13,7 @@ final class TillActions {
     static final List<Action> ALL =
             List.of(
                     new Action(
-                            "sell at the counter",
+                            "sell at the POS",
                             1,
                             turn -> sell(turn, aWine(turn), turn.between(1, 3))),
                     new Action(
@@ -91,8 +91,8 @@ final class TillActions {
         int meant = turn.chance(50) ? shop.available(wine) : shop.inStore().count(wine);
         int units = meant + turn.between(1, 4);
         turn.tell("The till reports %d × %s by mistake, and voids the sale.", units, wine);
-        report(shop, shop.stock.sellAtCounter(wine.id(), units));
-        report(shop, shop.stock.returnToCounter(wine.id(), units));
+        report(shop, shop.stock.sellAtPos(wine.id(), units));
+        report(shop, shop.stock.returnAtPos(wine.id(), units));
     }
 
     private static void sellWhatOrdersHave(Turn turn) {
@@ -112,7 +112,7 @@ final class TillActions {
             var unpaid = shop.unpaidWith(wine);
             int claimed = units - shop.available(wine);
             shop.supply = shop.supply.with(wine, -units);
-            report(shop, shop.stock.sellAtCounter(wine.id(), units));
+            report(shop, shop.stock.sellAtPos(wine.id(), units));
             turn.laws().tillTook(wine, claimed, unpaid);
         }
     }

@@ -144,7 +144,7 @@ final class World {
     /// Planned actions of people, and webhooks that are not settled.
     private int plans;
 
-    private int soldAtCounter;
+    private int soldAtPos;
 
     private final ProviderVisits visits;
 
@@ -341,8 +341,8 @@ final class World {
     /// The bottles of paid orders are left to the histories.
     private Following theTillSells() {
         int units = Math.min(1 + random.nextInt(2), stock.onHand(WINE));
-        soldAtCounter += units;
-        return units == 0 ? Following.nothing() : stock.sellAtCounter(WINE, units);
+        soldAtPos += units;
+        return units == 0 ? Following.nothing() : stock.sellAtPos(WINE, units);
     }
 
     private Following cancel(OrderId id) {
@@ -549,7 +549,7 @@ final class World {
         Map<OrderId, Saga> sagas =
                 orchestrator.sagas().stream()
                         .collect(Collectors.toMap(Saga::orderId, Function.identity()));
-        int gone = soldAtCounter;
+        int gone = soldAtPos;
         for (var order : orders.all()) {
             var id = order.id();
             require(sagas.containsKey(id), id, "has no saga");
@@ -649,7 +649,7 @@ final class World {
                 "ended and its payment is " + payment);
         // An unpaid order can end here while the till ends its saga. Both reasons are true then.
         boolean crossedTheTill =
-                told.reasonsOf(id).equals(Set.of(CancelReason.SOLD_AT_COUNTER))
+                told.reasonsOf(id).equals(Set.of(CancelReason.SOLD_AT_POS))
                         && Set.of(CancelReason.CUSTOMER_REQUEST, CancelReason.PAYMENT_TIMEOUT)
                                 .contains(order.reason());
         require(

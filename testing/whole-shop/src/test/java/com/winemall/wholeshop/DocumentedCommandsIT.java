@@ -51,7 +51,7 @@ class DocumentedCommandsIT {
     @Test
     void a_program_reads_the_orders_and_a_till_reports_its_sales() throws IOException {
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var wine = offers.wine("At the counter", 6, Map.of("sku", "BAR-2019"));
+        var wine = offers.wine("At the POS", 6, Map.of("sku", "BAR-2019"));
         var till = Map.of("name", "Documented", "roles", List.of("CELLAR"));
         var key = MALL.client().post("/api/keys", MALL.admin(), till).expect(201).body().get("key");
         Files.writeString(directory.resolve("sales.csv"), "sku,quantity\nBAR-2019,1\n");

@@ -255,7 +255,7 @@ final class UnfinishedWork {
         var member = CustomerFactory.withLogins(1, 1, shop.admin()).getFirst();
         var till = Map.of("name", "Till", "roles", List.of("CELLAR"));
         var key = shop.post("/api/keys", till).expect(201).body().get("key").asString();
-        var wine = shop.offers().wine("At the counter", 2);
+        var wine = shop.offers().wine("At the POS", 2);
         return () -> {
             client.post("/api/auth/refresh", null, Map.of("refreshToken", member.refreshToken()))
                     .expect(200);

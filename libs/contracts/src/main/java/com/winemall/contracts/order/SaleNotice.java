@@ -214,7 +214,7 @@ public sealed interface SaleNotice extends Message {
             implements SaleNotice {}
 
     /// The customer's lot has won in the published result of a ballot, but bottles broke or were
-    /// sold at the counter after the list had closed, and the last places lose them.
+    /// sold at the POS after the list had closed, and the last places lose them.
     ///
     /// @param ticket the number of the wine, from 1
     /// @param getsSome whether the customer has an order for a part of the win

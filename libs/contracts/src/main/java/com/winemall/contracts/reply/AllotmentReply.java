@@ -47,7 +47,7 @@ public sealed interface AllotmentReply extends OrderReply {
     record AllotmentReduced(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
-    /// Units that were set aside for the planned sale have been sold at the counter. This has the
+    /// Units that were set aside for the planned sale have been sold at the POS. This has the
     /// ID of the sale's `EarmarkStock`.
     ///
     /// @param wanted the quantity that the plan is to have from now on
@@ -56,7 +56,7 @@ public sealed interface AllotmentReply extends OrderReply {
     record EarmarkTaken(CommandId commandId, SaleId saleId, int wanted, int quantity)
             implements AllotmentReply {}
 
-    /// Units of the allotment have been sold at the counter.
+    /// Units of the allotment have been sold at the POS.
     ///
     /// @param quantity all units that it has lost in this way so far
     @WireName("AllotmentTaken")

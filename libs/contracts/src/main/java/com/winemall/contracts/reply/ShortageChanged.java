@@ -6,7 +6,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WireName;
 import java.util.List;
 
-/// These paid orders lack units of the product, because they were sold at the counter.
+/// These paid orders lack units of the product, because they were sold at the POS.
 ///
 /// @param version the version of the product's shortage; a newer message replaces the earlier ones
 /// @param orders the affected orders; empty once no units are missing

@@ -74,7 +74,7 @@ public sealed interface StockReply extends SagaReply {
     @WireName("StockLost")
     record StockLost(CommandId commandId, OrderId orderId) implements StockReply {}
 
-    /// Units that were held for the unpaid order have been sold at the counter. This is sent at
+    /// Units that were held for the unpaid order have been sold at the POS. This is sent at
     /// once with the ID of the order's `ReserveStock`, and is also the reply to a later
     /// `ReserveStock` or `CommitStock`.
     @WireName("StockTaken")

@@ -157,8 +157,8 @@ final class Timeline {
             case CouponRejected it -> couponRejected(logged, it.problem());
             case StockTaken _ ->
                     tellCancellation(
-                            CancelReason.SOLD_AT_COUNTER,
-                            entry(TimelineCode.SOLD_AT_POINT_OF_SALE));
+                            CancelReason.SOLD_AT_POS,
+                            entry(TimelineCode.SOLD_AT_POS));
             case StockCommitted _ -> tell(TimelineCode.STOCK_COMMITTED);
             case StockLost _ ->
                     tellCancellation(CancelReason.STOCK_LOST, entry(TimelineCode.STOCK_LOST));
@@ -373,7 +373,7 @@ final class Timeline {
     private void cancelRequested(CancelReason reason) {
         var key =
                 switch (reason) {
-                    case CUSTOMER_REQUEST, PAYMENT_TIMEOUT, SOLD_AT_COUNTER -> "reason." + reason;
+                    case CUSTOMER_REQUEST, PAYMENT_TIMEOUT, SOLD_AT_POS -> "reason." + reason;
                     // The order is overdue if it was not collected in time, or if order-service
                     // could not capture the payment.
                     case OVERDUE -> wasReady ? "pickup.missed" : "payment.expired";

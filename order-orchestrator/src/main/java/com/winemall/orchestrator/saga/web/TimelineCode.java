@@ -20,7 +20,7 @@ enum TimelineCode {
     ORDER_PLACED("ORDER", DONE),
     ORDER_OVERDUE("ORDER", REFUSED),
     CANCELLATION_REQUESTED("ORDER", REFUSED),
-    SOLD_AT_POINT_OF_SALE("ORDER", REFUSED),
+    SOLD_AT_POS("ORDER", REFUSED),
     ORDER_CANCELLED("ORDER", ENDED),
     /// Each line has `title` and `quantity`.
     ORDER_PARTIALLY_CANCELLED("CANCELLATION", DONE, "lines", "total", "surcharge"),

@@ -215,7 +215,7 @@ class JdbcOrderListRepository implements OrderListRepository {
                                 where status = 'READY' and pickup ->> 'code' = :code
                                    or status in ('NOTPAYED', 'PAYING', 'PREPARING')
                                       and offline_payment is not null
-                                      and offline_payment -> 'counter' ->> 'code' = :code
+                                      and offline_payment -> 'pendingPickup' ->> 'code' = :code
                                 order by number, id
                                 """)
                 .param("code", pickupCode)

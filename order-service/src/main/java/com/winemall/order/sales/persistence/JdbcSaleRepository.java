@@ -120,8 +120,8 @@ class JdbcSaleRepository implements SaleRepository {
                             column("available", "integer", Sale::available),
                             column("given_back", "integer", it -> it.shrinkage().givenBack()),
                             column("written_off", "integer", it -> it.shrinkage().writtenOff()),
-                            column("counter_taken", "integer", it -> it.shrinkage().taken()),
-                            column("counter_lacking", "integer", it -> it.shrinkage().lacking()),
+                            column("pos_taken", "integer", it -> it.shrinkage().taken()),
+                            column("pos_lacking", "integer", it -> it.shrinkage().lacking()),
                             column("write_off_reason", "text", it -> it.shrinkage().reason()),
                             column(
                                     "written_off_at",
@@ -454,8 +454,8 @@ class JdbcSaleRepository implements SaleRepository {
                         row.getString("write_off_reason"),
                         instantOrNull(row, "written_off_at"),
                         row.getBoolean("shrinkage_confirmed"),
-                        row.getInt("counter_taken"),
-                        row.getInt("counter_lacking")),
+                        row.getInt("pos_taken"),
+                        row.getInt("pos_lacking")),
                 new Sale.Offers(
                         instantOrNull(row, "offered_at"),
                         row.getBoolean("reminded"),

@@ -270,7 +270,7 @@ class PossibleOrdersTest {
                     canceled(version, CancelReason.STOCK_LOST));
         }
         if (order.status() == OrderStatus.NOTPAYED) {
-            return List.of(canceled(version, CancelReason.SOLD_AT_COUNTER));
+            return List.of(canceled(version, CancelReason.SOLD_AT_POS));
         }
         if (!order.status().isUndecided()) {
             return List.of();

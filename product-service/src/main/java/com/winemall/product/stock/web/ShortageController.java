@@ -6,7 +6,7 @@ import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Shows staff the paid orders whose bottles were sold at the counter.
+/// Shows staff the paid orders whose bottles were sold at the POS.
 @RestController
 class ShortageController {
 

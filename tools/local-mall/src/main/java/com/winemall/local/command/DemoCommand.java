@@ -10,7 +10,7 @@ import com.winemall.local.client.SignUpClient;
 import com.winemall.local.demo.AllocationDemo;
 import com.winemall.local.demo.BallotDemo;
 import com.winemall.local.demo.BotsDemo;
-import com.winemall.local.demo.CounterDemo;
+import com.winemall.local.demo.PosDemo;
 import com.winemall.local.demo.CouponDemo;
 import com.winemall.local.demo.InvoicesDemo;
 import com.winemall.local.demo.OrderDemo;
@@ -223,10 +223,10 @@ public final class DemoCommand implements Callable<Integer> {
                     "A point of sale (POS) sells through an API key while 200 "
                             + "customers order the same wine; some pay in the store, and "
                             + "product-service is killed. No bottle is handed over twice.")
-    int counter() throws InterruptedException {
+    int pos() throws InterruptedException {
         var context = Context.current();
         Runnable crash = () -> crash(context, "product-service");
-        return verdict(new CounterDemo(context.mall(), context.adminToken(), crash, out()).run());
+        return verdict(new PosDemo(context.mall(), context.adminToken(), crash, out()).run());
     }
 
     @Command(

@@ -17,7 +17,7 @@ public enum FulfilmentHold {
     /// finding is repaired or acknowledged. The holds above take precedence.
     IN_DOUBT,
 
-    /// Bottles of the order were sold at the counter. The hold ends when bottles come in, or when
+    /// Bottles of the order were sold at the POS. The hold ends when bottles come in, or when
     /// this or another paid order gives them up. The holds above take precedence.
     SHORT,
 

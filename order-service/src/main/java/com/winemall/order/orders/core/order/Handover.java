@@ -122,7 +122,7 @@ public final class Handover {
 
     @Internal
     public void makeReady(Pickup waiting) {
-        setCounter(null);
+        setPendingPickup(null);
         revision.edit().pickup = waiting;
         order.move(OrderTransition.MAKE_READY, waiting.collectBy());
     }
@@ -136,15 +136,15 @@ public final class Handover {
     @Internal
     public void setPickup(Pickup next) {
         if (state.pickup == null) {
-            setCounter(next);
+            setPendingPickup(next);
         } else {
             revision.edit(Change.INTERNAL).pickup = next;
         }
     }
 
-    private void setCounter(@Nullable Pickup next) {
+    private void setPendingPickup(@Nullable Pickup next) {
         if (state.offlinePayment != null) {
-            revision.edit(Change.INTERNAL).offlinePayment = state.offlinePayment.withCounter(next);
+            revision.edit(Change.INTERNAL).offlinePayment = state.offlinePayment.withPendingPickup(next);
         }
     }
 
@@ -154,10 +154,10 @@ public final class Handover {
         if (state.status == OrderStatus.READY) {
             return state.pickup;
         }
-        var counter = state.offlinePayment == null ? null : state.offlinePayment.counter();
-        return counter == null || state.status.isEnded() || state.status.isUndecided()
+        var pendingPickup = state.offlinePayment == null ? null : state.offlinePayment.pendingPickup();
+        return pendingPickup == null || state.status.isEnded() || state.status.isUndecided()
                 ? null
-                : counter.in(Objects.requireNonNull(storeId()))
+                : pendingPickup.in(Objects.requireNonNull(storeId()))
                         .until(Objects.requireNonNull(state.paymentDueAt));
     }
 
@@ -169,7 +169,7 @@ public final class Handover {
 
     @Internal
     public void collect(Pickup ended) {
-        setCounter(null);
+        setPendingPickup(null);
         revision.edit().pickup = ended;
         revision.edit().receivedAt = revision.now();
         order.move(OrderTransition.COLLECT, null);

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param choices how many times the customer has chosen a different method or store
 /// @param keptUntil the deadline that the first choice has asked for
-/// @param counter the pick-up that holds the counter code, until the order is ready or collected
+/// @param pendingPickup the pick-up that holds the code, until the order is ready or collected
 /// @param used how much of the money counts as the order's payment, in minor units
 public record OfflinePayment(
         PaymentMethod method,
         int choices,
         Instant keptUntil,
-        @Nullable Pickup counter,
+        @Nullable Pickup pendingPickup,
         long used,
         List<MoneyEntry> entries) {
 
@@ -66,23 +66,23 @@ public record OfflinePayment(
     }
 
     public OfflinePayment changedTo(PaymentMethod other) {
-        return new OfflinePayment(other, choices + 1, keptUntil, counter, used, entries);
+        return new OfflinePayment(other, choices + 1, keptUntil, pendingPickup, used, entries);
     }
 
-    public OfflinePayment withCounter(@Nullable Pickup next) {
+    public OfflinePayment withPendingPickup(@Nullable Pickup next) {
         return new OfflinePayment(method, choices, keptUntil, next, used, entries);
     }
 
     public OfflinePayment withUsed(long amount) {
-        return new OfflinePayment(method, choices, keptUntil, counter, amount, entries);
+        return new OfflinePayment(method, choices, keptUntil, pendingPickup, amount, entries);
     }
 
     public OfflinePayment askedUntil(Instant deadline) {
-        return new OfflinePayment(method, choices, deadline, counter, used, entries);
+        return new OfflinePayment(method, choices, deadline, pendingPickup, used, entries);
     }
 
     public OfflinePayment withoutEntries() {
-        return new OfflinePayment(method, choices, keptUntil, counter, used, List.of());
+        return new OfflinePayment(method, choices, keptUntil, pendingPickup, used, List.of());
     }
 
     /// Adds the entry, or replaces the one with its id.
@@ -91,6 +91,6 @@ public record OfflinePayment(
         entries.forEach(it -> all.put(it.id(), it));
         all.put(entry.id(), entry);
         return new OfflinePayment(
-                method, choices, keptUntil, counter, used, List.copyOf(all.values()));
+                method, choices, keptUntil, pendingPickup, used, List.copyOf(all.values()));
     }
 }

@@ -85,7 +85,7 @@ enum OrderTransition {
                     INELIGIBLE,
                     OVERDUE,
                     STOCK_LOST,
-                    SOLD_AT_COUNTER,
+                    SOLD_AT_POS,
                     WAIT_EXPIRED ->
                     SAGA_CANCELLED;
         };

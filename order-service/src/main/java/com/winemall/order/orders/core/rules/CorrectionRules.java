@@ -75,7 +75,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
                         order.conditions().vat()));
         batch.payments.put(payment.withdrawn(batch.now));
 
-        var counter = order.offline().paysAtPickup() ? counter() : null;
+        var pendingPickup = order.offline().paysAtPickup() ? pendingPickup() : null;
         if (order.status() == OrderStatus.READY) {
             new PickupRules(order, batch).withdrawReadiness();
         }
@@ -88,7 +88,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
         order.offline()
                 .setOfflinePayment(
                         account.withUsed(0)
-                                .withCounter(counter)
+                                .withPendingPickup(pendingPickup)
                                 .askedUntil(Objects.requireNonNull(order.paymentDueAt())));
         boolean hasMoved = order.handover().addressChangedAt() != null;
         order.offline().reopen();
@@ -101,7 +101,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
 
     /// An order whose readiness was withdrawn has no code, and gets one from the random bits of a
     /// fresh id.
-    private Pickup counter() {
+    private Pickup pendingPickup() {
         var code =
                 Objects.requireNonNullElseGet(
                         order.handover().code(),

@@ -76,7 +76,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
             order.offline()
                     .setOfflinePayment(
                             account()
-                                    .withCounter(
+                                    .withPendingPickup(
                                             order.offline().paysAtPickup()
                                                     ? new Pickup(
                                                             Objects.requireNonNull(
@@ -201,14 +201,14 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
 
     /// Records the money of a customer at the counter, unless something would prevent the
     /// hand-over. [PickupRules#collect] follows when the saga has committed the stock.
-    public Outcome payAtCounter(String code, NewEntry entry) {
+    public Outcome payAtPickup(String code, NewEntry entry) {
         if (order.offlinePayment() == null) {
             return new Outcome.NoOfflinePayment();
         }
         if (account().entry(entry.id()).isPresent()) {
             return new Outcome.Done(order);
         }
-        var obstacle = new PickupRules(order, batch).checkAtCounter(code);
+        var obstacle = new PickupRules(order, batch).checkAtPickup(code);
         return obstacle == null ? record(entry, false) : obstacle;
     }
 

@@ -86,7 +86,7 @@ public record PickupRules(Order order, OrderBatch batch) {
             return new Outcome.WrongStatus(order);
         }
         var obstacle =
-                order.hold() == null ? checkAtCounter(code) : new Outcome.OnHold(order.hold());
+                order.hold() == null ? checkAtPickup(code) : new Outcome.OnHold(order.hold());
         if (obstacle != null) {
             return obstacle;
         }
@@ -97,7 +97,7 @@ public record PickupRules(Order order, OrderBatch batch) {
 
     /// Returns what prevents the hand-over apart from missing money, or null if nothing does. A
     /// wrong code is counted.
-    @Nullable Outcome checkAtCounter(String code) {
+    @Nullable Outcome checkAtPickup(String code) {
         var pickup = order.handover().openPickup();
         if (pickup == null || order.isOverdue(batch.now)) {
             return new Outcome.WrongStatus(order);

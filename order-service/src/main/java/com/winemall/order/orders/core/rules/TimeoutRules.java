@@ -16,7 +16,7 @@ record TimeoutRules(Order order, OrderBatch batch) {
         switch (order.status()) {
             case NOTPAYED -> {
                 if (order.offline().hasLostItsBottles()) {
-                    end(CancelReason.SOLD_AT_COUNTER);
+                    end(CancelReason.SOLD_AT_POS);
                     return;
                 }
                 if (order.offlinePayment() != null

@@ -34,7 +34,7 @@ public record BallotLot(
     }
 
     /// Returns the units of the win that the lot did not get, because bottles broke or were sold at
-    /// the counter after the list had closed.
+    /// the POS after the list had closed.
     public int lost(Sale item) {
         return item.cancellation() == null ? Math.max(0, won - granted) : 0;
     }

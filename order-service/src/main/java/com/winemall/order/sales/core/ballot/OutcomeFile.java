@@ -11,15 +11,15 @@ public record OutcomeFile(int lines, String lastHash, List<Wine> wines) {
 
     /// @param units the units that are free, held by lots, or written off by their orders
     /// @param writtenOff the total of the wine's [Shrinkage]
-    /// @param soldAtCounter the total of the wine's [Shrinkage]
-    public record Wine(int units, int writtenOff, int soldAtCounter, boolean closed) {
+    /// @param soldAtPos the total of the wine's [Shrinkage]
+    public record Wine(int units, int writtenOff, int soldAtPos, boolean closed) {
 
         public static Wine of(Shrinkage lost, int units, boolean closed) {
             return new Wine(units, lost.writtenOff(), lost.taken() + lost.lacking(), closed);
         }
 
         public Wine without(int shelved) {
-            return new Wine(units - shelved, writtenOff, soldAtCounter, closed);
+            return new Wine(units - shelved, writtenOff, soldAtPos, closed);
         }
     }
 }

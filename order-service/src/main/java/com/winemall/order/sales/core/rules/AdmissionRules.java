@@ -24,7 +24,7 @@ sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRul
     /// has the old quantity.
     Optional<SaleRefusal> shrink(int fewerUnits);
 
-    /// Stops promising units that were sold at the counter. The plan still has the old quantity.
+    /// Stops promising units that were sold at the POS. The plan still has the old quantity.
     ///
     /// @return how many of them can leave the plan now
     int lose(int units);

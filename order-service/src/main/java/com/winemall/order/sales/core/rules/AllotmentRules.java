@@ -83,8 +83,8 @@ public record AllotmentRules(LockedSale sale) {
             case StockAllotted allotted when sale.status == SaleStatus.ALLOTTING ->
                     allotted(allotted);
             case StockAllotted allotted -> grown(allotted.quantity() - sale.shrinkage.units());
-            case EarmarkTaken taken -> new CounterSaleRules(sale).apply(taken);
-            case AllotmentTaken taken -> new CounterSaleRules(sale).apply(taken);
+            case EarmarkTaken taken -> new PosSaleRules(sale).apply(taken);
+            case AllotmentTaken taken -> new PosSaleRules(sale).apply(taken);
             case AllotmentReduced _ -> sale.shrinkage = sale.shrinkage.asConfirmed();
             case AllotmentRejected rejected ->
                     rejected(rejected.available() - sale.shrinkage.units());

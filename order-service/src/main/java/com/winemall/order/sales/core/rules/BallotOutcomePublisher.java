@@ -179,7 +179,7 @@ final class BallotOutcomePublisher {
                     OVERDUE,
                     STOCK_LOST,
                     WAIT_EXPIRED,
-                    SOLD_AT_COUNTER ->
+                    SOLD_AT_POS ->
                     By.SHOP.cancelled(units, reason.name());
         };
     }
@@ -205,12 +205,12 @@ final class BallotOutcomePublisher {
         boolean isOver = item.status.isOver();
         var lost = OutcomeFile.Wine.of(item.shrinkage, 0, false);
         int writtenOff = lost.writtenOff() - before.writtenOff();
-        int sold = lost.soldAtCounter() - before.soldAtCounter();
+        int sold = lost.soldAtPos() - before.soldAtPos();
         int left = before.units() - writtenOff - sold;
         int units = isOver ? Math.max(0, left) : BallotOrderAllocator.unitsOf(item);
         write(item, Event.ADDED.of(units - left));
         write(item, Event.WRITTEN_OFF.of(writtenOff));
-        write(item, Event.SOLD_AT_COUNTER.of(sold));
+        write(item, Event.SOLD_AT_POS.of(sold));
         write(item, Event.SHELVED.of(left - units));
         if (isOver) {
             write(item, Event.CLOSED.of(0, item.cancellation == null ? "ENDED" : "CALLED_OFF"));

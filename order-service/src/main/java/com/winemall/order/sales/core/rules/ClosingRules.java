@@ -61,7 +61,7 @@ public record ClosingRules(LockedSale sale) {
     /// A release cannot take the rest of an allocation while it is getting its own units, or after
     /// its end.
     void handOutRest() {
-        new CounterSaleRules(sale).follow();
+        new PosSaleRules(sale).follow();
         boolean isGranting = sale.cancellation == null && sale.grantPolicy.grant();
         var targetRelease = sale.leftover.itemId();
         var target =

@@ -186,7 +186,7 @@ public final class LockedSale {
             closing().end();
             return;
         }
-        new CounterSaleRules(this).follow();
+        new PosSaleRules(this).follow();
         var next = admission.keepTimes();
         if (shrinkage.lacking() > 0) {
             next = earlier(next, now.plus(SaleTimes.RETURN_INTERVAL));

@@ -47,7 +47,7 @@ public record Shrinkage(
         return new Shrinkage(givenBack, writtenOff, reason, writtenOffAt, true, taken, lacking);
     }
 
-    public Shrinkage soldAtCounter(int inAll) {
+    public Shrinkage soldAtPos(int inAll) {
         return new Shrinkage(
                 givenBack, writtenOff, reason, writtenOffAt, confirmed, taken, inAll - taken);
     }

@@ -93,11 +93,11 @@ class OfflinePaymentRulesTest {
     private StoredOrder stored = StoredOrder.anOrder(IN_STORE).paymentRequested();
 
     @Test
-    void the_counter_takes_no_missing_money_while_it_could_not_hand_the_order_over() {
+    void a_pickup_takes_no_missing_money_while_it_could_not_hand_the_order_over() {
         withdraw(paidAndRefundedInPart());
         stored.isShippingStopped = true;
 
-        assertThat(atCounter(CODE, REST)).isEqualTo(new Outcome.ShippingStopped());
+        assertThat(payAtPickup(CODE, REST)).isEqualTo(new Outcome.ShippingStopped());
 
         assertMoney(OrderStatus.PREPARING, REST, 0);
     }
@@ -215,11 +215,11 @@ class OfflinePaymentRulesTest {
     void the_bottles_leave_only_with_the_money_and_the_committed_stock() {
         chosen(AT_PICKUP);
         assertThat(collect()).isInstanceOf(Outcome.WrongStatus.class);
-        assertThat(atCounter("000000", TOTAL)).isEqualTo(new Outcome.WrongCode());
-        assertThat(atCounter(CODE, TOTAL - 1)).isInstanceOf(Outcome.AmountDiffers.class);
+        assertThat(payAtPickup("000000", TOTAL)).isEqualTo(new Outcome.WrongCode());
+        assertThat(payAtPickup(CODE, TOTAL - 1)).isInstanceOf(Outcome.AmountDiffers.class);
         assertMoney(NOTPAYED, TOTAL, 0);
 
-        atCounter(CODE, TOTAL);
+        payAtPickup(CODE, TOTAL);
         assertThat(stored.batch.events().getLast()).isInstanceOf(PaymentAuthorized.class);
         assertThat(stored.batch.events()).map(it -> it.version()).doesNotHaveDuplicates();
         assertThat(collect()).isInstanceOf(Outcome.WrongStatus.class);
@@ -233,16 +233,16 @@ class OfflinePaymentRulesTest {
     @Test
     void no_money_is_taken_for_bottles_that_cannot_be_handed_over() {
         chosen(AT_PICKUP).then(it -> it.holds().holdForReview());
-        assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
+        assertThat(payAtPickup(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
 
         stored.then(it -> it.holds().endReview());
         for (int i = 0; i < Pickup.WRONG_CODES_MAX; i++) {
-            atCounter("000000", TOTAL);
+            payAtPickup("000000", TOTAL);
         }
-        assertThat(atCounter(CODE, TOTAL)).isInstanceOf(Outcome.TooManyWrongCodes.class);
+        assertThat(payAtPickup(CODE, TOTAL)).isInstanceOf(Outcome.TooManyWrongCodes.class);
 
         stored.at(day(3));
-        assertThat(atCounter(CODE, TOTAL)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(payAtPickup(CODE, TOTAL)).isInstanceOf(Outcome.WrongStatus.class);
         assertMoney(NOTPAYED, TOTAL, 0);
     }
 
@@ -499,7 +499,7 @@ class OfflinePaymentRulesTest {
 
         stored.then(it -> it.holds().setShort(true)).due();
 
-        assertThat(stored.order.reason()).isEqualTo(CancelReason.SOLD_AT_COUNTER);
+        assertThat(stored.order.reason()).isEqualTo(CancelReason.SOLD_AT_POS);
     }
 
     @Test
@@ -738,7 +738,7 @@ class OfflinePaymentRulesTest {
         assertThat(collect()).isEqualTo(new Outcome.OnHold(FulfilmentHold.UNPAID));
         stored.then(it -> it.pickup().ready(null, "1")).assertUnchanged();
 
-        atCounter(CODE, REST);
+        payAtPickup(CODE, REST);
         assertBooked(ReturnedMoney.Kind.PAYMENT, -REST);
         collect();
         assertMoney(OrderStatus.COLLECTED, 0, 0);
@@ -870,10 +870,10 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void the_counter_takes_no_money_for_an_order_that_is_in_doubt() {
+    void a_pickup_takes_no_money_for_an_order_that_is_in_doubt() {
         chosen(AT_PICKUP).then(it -> it.holds().setInDoubt(true));
 
-        assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.IN_DOUBT));
+        assertThat(payAtPickup(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.IN_DOUBT));
         stored.assertUnchanged();
     }
 
@@ -887,8 +887,8 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void the_counter_takes_no_money_before_a_method_is_chosen() {
-        assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.NoOfflinePayment());
+    void a_pickup_takes_no_money_before_a_method_is_chosen() {
+        assertThat(payAtPickup(CODE, TOTAL)).isEqualTo(new Outcome.NoOfflinePayment());
     }
 
     @Test
@@ -1083,9 +1083,9 @@ class OfflinePaymentRulesTest {
         stored.then(it -> it.offlinePayment().withdraw(entry.id(), "Jun"));
     }
 
-    private Outcome atCounter(String code, long amount) {
+    private Outcome payAtPickup(String code, long amount) {
         return stored.change(
-                it -> it.offlinePayment().payAtCounter(code, entry(Kind.RECEIVED, amount)));
+                it -> it.offlinePayment().payAtPickup(code, entry(Kind.RECEIVED, amount)));
     }
 
     private Outcome collect() {

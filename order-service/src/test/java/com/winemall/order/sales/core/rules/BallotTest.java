@@ -406,12 +406,12 @@ class BallotTest {
     }
 
     @Test
-    void the_list_names_what_the_counter_has_sold_and_only_the_payment_methods_for_everyone() {
+    void the_list_names_what_the_pos_has_sold_and_only_the_payment_methods_for_everyone() {
         var forClub = new OfferedMethod(PaymentMethod.AT_PICKUP, List.of(new UUID(4, 1)));
         open(4);
         assertThat(replan(paidWithin(null, OfferedMethod.toAll(PaymentMethod.PROVIDER), forClub)))
                 .isEmpty();
-        then(it -> it.first().shrinkage = it.first().shrinkage.soldAtCounter(1));
+        then(it -> it.first().shrinkage = it.first().shrinkage.soldAtPos(1));
 
         runTo(Step.LISTED);
 
@@ -431,12 +431,12 @@ class BallotTest {
         assertThat(writeOff(1)).isEmpty();
         runTo(Step.LISTED);
         assertThat(writeOff(1)).isEmpty();
-        then(it -> it.first().shrinkage = it.first().shrinkage.soldAtCounter(1));
+        then(it -> it.first().shrinkage = it.first().shrinkage.soldAtPos(1));
         runTo(Step.SERVING);
         assertThat(newOutcomes())
                 .containsSubsequence(
                         "WRITTEN_OFF 1",
-                        "SOLD_AT_COUNTER 1",
+                        "SOLD_AT_POS 1",
                         "TAKEN_BACK #3 1",
                         "TAKEN_BACK #2 1",
                         "ORDERED #2 2")
@@ -577,14 +577,14 @@ class BallotTest {
     }
 
     @Test
-    void what_the_counter_has_sold_goes_to_no_next_lot() {
+    void what_the_pos_has_sold_goes_to_no_next_lot() {
         open(3);
         enter(0, false, 2);
         enter(1, false, 2);
         runTo(Step.SERVING);
 
         then(it -> {
-            it.first().shrinkage = it.first().shrinkage.soldAtCounter(2);
+            it.first().shrinkage = it.first().shrinkage.soldAtPos(2);
             it.first().keepOpen();
         });
         lapse(0);
@@ -877,7 +877,7 @@ class BallotTest {
 
         assertThat(writeOff(2)).isEmpty();
         then(it -> {
-            it.first().shrinkage = it.first().shrinkage.soldAtCounter(1);
+            it.first().shrinkage = it.first().shrinkage.soldAtPos(1);
             it.first().keepOpen();
         });
         runTo(Step.SERVING);

@@ -1,0 +1,47 @@
+package com.winemall.order.sales.core.rules;
+
+import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
+import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
+
+/// Makes a sale follow what the POS has sold of its units (ADR 88).
+record PosSaleRules(LockedSale sale) {
+
+    /// A planned sale becomes smaller. If its list does not allow that, it waits for new units.
+    void apply(EarmarkTaken news) {
+        var next = sale.plan.withQuantity(Math.min(sale.plan.quantity(), news.wanted()));
+        if (sale.admission.whyNotChangedTo(next).isEmpty()) {
+            sale.plan = next;
+            sale.available =
+                    sale.available == null
+                            ? null
+                            : Integer.valueOf(Math.min(sale.available, news.quantity()));
+        } else {
+            sale.allotment().newRequest();
+        }
+        sale.allotment().earmark();
+    }
+
+    /// A sale that does not know of its allotment yet follows when it opens.
+    void apply(AllotmentTaken news) {
+        sale.shrinkage = sale.shrinkage.soldAtPos(news.quantity());
+        switch (sale.status) {
+            case OPEN -> sale.keepOpen();
+            case SETTLED -> follow();
+            case KEPT -> sale.closing().handOutRest();
+            case SCHEDULED, ALLOTTING, CLOSING, RETURNING, CLOSED -> {}
+        }
+    }
+
+    /// Takes as many of the lacking units out of the plan as is possible now.
+    void follow() {
+        int lacking = Math.min(sale.shrinkage.lacking(), sale.plan.quantity());
+        int units = lacking == 0 ? 0 : sale.admission.lose(lacking);
+        if (units > 0) {
+            sale.plan = sale.plan.withQuantity(sale.plan.quantity() - units);
+            sale.shrinkage = sale.shrinkage.leavingPlan(units);
+            if (sale.growsTo != null) {
+                sale.growsTo -= units;
+            }
+        }
+    }
+}

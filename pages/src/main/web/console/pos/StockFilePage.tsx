@@ -1,0 +1,192 @@
+import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { Failure } from "../../common/Failure";
+import { Field } from "../../common/Field";
+import { number } from "../../common/format";
+import { call } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { Board, Head, Table } from "../Board";
+import { FileImport, type ChosenFile } from "../FileImport";
+import { clearOutcome, showOutcome } from "../Outcome";
+import paths from "../paths.json";
+import { Section } from "../Section";
+import { useFirstRows } from "../stock/useFirstRows";
+import { text } from "../text";
+import { instantOf } from "../typedTime";
+import { affectsCustomers, Taking } from "./Taking";
+
+type Result = Api["StockUpdateResult"];
+
+const KINDS = ["SALES", "DIFFERENCES", "COUNT"] as const;
+const words = text.pos.file;
+
+/** Takes the sales or the count of a till's file, after a preview. */
+export function StockFilePage() {
+  const [kind, setKind] = useState<(typeof KINDS)[number]>();
+  // Only a preview that has new rows can be confirmed.
+  const [shown, setShown] = useState<{ result: Result; confirm?: () => Promise<void> }>();
+  const { isBusy, problem, run } = useAction();
+  const forget = () => {
+    setShown(undefined);
+    clearOutcome();
+  };
+
+  const check = async (
+    { query, body, headers }: ChosenFile,
+    { at, reference }: Record<string, string>,
+  ) => {
+    const options = { ...query, kind: kind!, at: instantOf(at!), ...(reference && { reference }) };
+    const send = (preview: boolean) =>
+      call("POST", apiPath("/api/products/stock-updates/files", { ...options, preview }), {
+        body,
+        headers,
+      });
+    const confirm = async () => {
+      setShown({ result: await send(false) });
+      showOutcome(words.done);
+    };
+    const result = await send(true);
+    setShown(
+      result.lines.some(({ outcome }) => outcome === "RECORDED") ? { result, confirm } : { result },
+    );
+  };
+  const confirm = shown?.confirm;
+  return (
+    <Board title={text.areas.stockFile}>
+      <Section title={words.title}>
+        <FileImport
+          columnsPath={(query) => apiPath("/api/products/stock-updates/files/columns", query)}
+          label={words.label}
+          hint={words.hint}
+          fields={words.fields}
+          button={text.pos.check}
+          action={check}
+          onChange={forget}
+          staysOpen
+          hasNextStep={!!confirm}
+        >
+          <fieldset class="stack">
+            <legend>{words.kind}</legend>
+            {KINDS.map((it) => (
+              <label class="check">
+                <input
+                  type="radio"
+                  name="kind"
+                  checked={it === kind}
+                  onChange={() => {
+                    setKind(it);
+                    forget();
+                  }}
+                  required
+                />
+                <span>{words.kinds[it]}</span>
+              </label>
+            ))}
+          </fieldset>
+          {/* The time has no default, because an old count with today's time undoes later sales. */}
+          <Field
+            name="at"
+            type="datetime-local"
+            label={kind === "COUNT" ? words.countedAt : words.soldAt}
+            hint={kind === "COUNT" ? words.countedAtHint : words.soldAtHint}
+            onInput={forget}
+            required
+          />
+          {kind !== "COUNT" && (
+            <Field
+              name="reference"
+              label={text.reference}
+              hint={words.referenceHint}
+              maxLength={100}
+              onInput={forget}
+            />
+          )}
+        </FileImport>
+      </Section>
+      {shown && (
+        <Section title={confirm ? words.preview : words.result}>
+          <div class="stack">
+            <Changes {...shown.result} />
+            <LeftOut {...shown.result} />
+            <Failure of={problem} />
+            {confirm && (
+              <div class="row">
+                <button
+                  class="button primary"
+                  type="button"
+                  aria-disabled={isBusy}
+                  onClick={() => void run(confirm)}
+                >
+                  {words.record}
+                </button>
+              </div>
+            )}
+          </div>
+        </Section>
+      )}
+    </Board>
+  );
+}
+
+function Changes({ lines, wines }: Result) {
+  const serious = wines.filter(({ taking }) => affectsCustomers(taking));
+  const { shown, more } = useFirstRows([...new Set([...serious, ...wines])]);
+  const known = lines.filter(({ outcome }) => outcome === "ALREADY_RECORDED").length;
+  const summary = words.changes({ count: wines.length });
+  return (
+    <>
+      <p class={serious.length > 0 ? "notice warning" : "notice"} role="alert">
+        {summary} {serious.length > 0 && words.serious({ count: serious.length })}{" "}
+        {known > 0 && words.known({ count: known })}
+      </p>
+      {wines.length > 0 && (
+        <Table label={summary}>
+          <Head titles={[text.wine, words.change, words.takenFrom]} />
+          <tbody>
+            {shown.map(({ productId, title, change, taking }) => (
+              <tr key={productId}>
+                <td>
+                  <a href={`${paths.stock}/${productId}`}>{title}</a>
+                </td>
+                <td>{change > 0 ? `+${number(change)}` : number(change)}</td>
+                <td class="destination">{taking && <Taking of={taking} />}</td>
+              </tr>
+            ))}
+          </tbody>
+        </Table>
+      )}
+      {more}
+    </>
+  );
+}
+
+function LeftOut({ lines }: Result) {
+  const left = lines.filter(
+    ({ outcome }) => outcome !== "RECORDED" && outcome !== "ALREADY_RECORDED",
+  );
+  // A till also sells other goods, whose rows must not hide those that need a correction.
+  const { shown, more } = useFirstRows(
+    left.toSorted((a, b) => Number(a.outcome === "UNKNOWN") - Number(b.outcome === "UNKNOWN")),
+  );
+  if (left.length === 0) return null;
+  const summary = words.leftOut({ count: left.length });
+  return (
+    <>
+      <p class="notice warning">{summary}</p>
+      <Table label={summary}>
+        <Head titles={[text.fileRow, words.number, text.why]} />
+        <tbody>
+          {shown.map((it) => (
+            <tr key={it.line}>
+              <td>{it.line}</td>
+              <td>{it.number}</td>
+              <td class="destination">{text.pos.outcomes[it.outcome]}</td>
+            </tr>
+          ))}
+        </tbody>
+      </Table>
+      {more}
+    </>
+  );
+}

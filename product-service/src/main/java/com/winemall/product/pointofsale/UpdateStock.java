@@ -1,7 +1,0 @@
-package com.winemall.product.pointofsale;
-
-import java.util.List;
-
-/// @param by the name of the member of staff or of the API key
-/// @param isPreview whether nothing is to be stored
-record UpdateStock(UpdateKind kind, List<UpdateLine> lines, String by, boolean isPreview) {}

@@ -1,0 +1,206 @@
+package com.winemall.product.pos;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.booleans;
+import static com.winemall.starter.database.jdbc.SqlArrays.ints;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.product.stock.StockMovement;
+import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The table `stock_report`, and what an update reads of the wines and their stock.
+@Repository
+class StockReportRepository {
+
+    private final JdbcClient jdbc;
+
+    StockReportRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Returns the reference of a report's movement. [#changeFor] and the console know its prefix.
+    static String inLedger(UpdateKind kind, StockReport report) {
+        return (kind == UpdateKind.COUNT ? "count/" : "till/") + report.reference();
+    }
+
+    WineMatcher winesWith(List<WineNumber> numbers) {
+        return new WineMatcher(
+                jdbc.sql(
+                                """
+                                select id, coalesce(sku, '') as sku, coalesce(barcode, '') as barcode, pack_size,
+                                       status = 'ARCHIVED' as archived, title ->> 'en' as title
+                                from product
+                                where id = any(:ids::uuid[])
+                                   or ltrim(lower(sku), '0') = any(:skus::text[])
+                                   or ltrim(barcode, '0') = any(:barcodes::text[])
+                                """)
+                        .param("ids", texts(numbers, WineNumber::id))
+                        .param("skus", texts(numbers, WineNumber::skuKey))
+                        .param("barcodes", texts(numbers, WineNumber::barcodeKey))
+                        .query(RecordMapper.of(WineMatcher.Candidate.class))
+                        .list());
+    }
+
+    /// With the stock locked, two reports of one reference cannot both be new.
+    ///
+    /// @return false if the wine has just been deleted
+    boolean lock(ProductId wine) {
+        return jdbc.sql("select true from stock where product_id = ? for update")
+                .param(wine.value())
+                .query(Boolean.class)
+                .optional()
+                .isPresent();
+    }
+
+    Map<String, Integer> quantities(ProductId wine, UpdateKind kind, Set<String> references) {
+        Map<String, Integer> quantities = new HashMap<>();
+        jdbc.sql(
+                        """
+                        select reference, quantity
+                        from stock_report
+                        where product_id = :wine and kind = :kind and reference = any(:references::text[])
+                        """)
+                .param("wine", wine.value())
+                .param("kind", kind.name())
+                .param("references", references.toArray(String[]::new))
+                .query(row -> {
+                    quantities.put(row.getString("reference"), row.getInt("quantity"));
+                });
+        return quantities;
+    }
+
+    Optional<Instant> countedAt(ProductId wine) {
+        return jdbc.sql("select at from stock_report where product_id = ? and kind = 'COUNT'")
+                .param(wine.value())
+                .query((row, _) -> row.getTimestamp("at").toInstant())
+                .optional();
+    }
+
+    /// A count replaces the wine's earlier one.
+    void add(ProductId wine, UpdateKind kind, List<StockReport> reports) {
+        jdbc.sql(
+                        """
+                        insert into stock_report (product_id, kind, reference, quantity, at)
+                        select :wine, :kind, reference, quantity, at
+                        from unnest(:references::text[], :quantities::integer[], :times::timestamptz[])
+                             as added (reference, quantity, at)
+                        on conflict (product_id) where kind = 'COUNT'
+                        do update set reference = excluded.reference, quantity = excluded.quantity, at = excluded.at
+                        """)
+                .param("wine", wine.value())
+                .param("kind", kind.name())
+                .param("references", texts(reports, StockReport::reference))
+                .param("quantities", ints(reports, StockReport::quantity))
+                .param("times", texts(reports, StockReport::at))
+                .update();
+    }
+
+    /// Returns the units that were booked as found after this time, and are not undone. A count, or
+    /// a correction by staff, confirms the earlier ones. The sums run backwards, so that the
+    /// undoing of units that were found before this time does not hide later ones.
+    int foundSince(ProductId wine, Instant time) {
+        return jdbc.sql(
+                        """
+                        select greatest(max(since), 0)
+                        from (select sum(quantity) over (order by at desc) as since
+                              from stock_movement
+                              where product_id = :wine and kind = 'CORRECTED' and starts_with(reference, :found)
+                                and at > greatest(
+                                    :time,
+                                    (select at from stock_report where product_id = :wine and kind = 'COUNT'),
+                                    (select max(at) from stock_movement
+                                     where product_id = :wine and kind = 'CORRECTED' and reference !~ '/'))) as sums
+                        """)
+                .param("wine", wine.value())
+                .param("found", StockMovement.FOUND)
+                .param("time", utc(time))
+                .query(Integer.class)
+                .single();
+    }
+
+    /// Returns by how much the stock has to change to agree with a count. The shop should now have
+    /// the counted units, plus those that have come in since, less those that have left. A payment
+    /// or a cancellation moves no bottle, so it plays no part.
+    ///
+    /// This is one statement because hand-overs are stored without the stock's lock.
+    ///
+    /// @param departures the orders and sales that have moved no units since the count. They
+    ///   replace what is stored about them, which may be missing or have arrived after the count
+    int changeFor(ProductId wine, StockReport count, List<Departure> departures) {
+        return jdbc.sql(
+                        """
+                        with departure as (
+                            select * from unnest(:ids::uuid[], :units::integer[], :handedOver::boolean[])
+                                          as told (id, units, handed_over)),
+                             -- The units that each of these orders has taken from on_hand, and those that are gone.
+                             told_order as (
+                            select case state when 'COMMITTED' then quantity - given_back else written_off end as bought,
+                                   d.units as gone, h.updated_at,
+                                   case when d.handed_over or h.sent then 0
+                                        else greatest(0, d.units - written_off) end as to_write_off
+                            from departure d
+                            join stock_hold h on h.order_id = d.id and h.product_id = :wine
+                            where state in ('COMMITTED', 'RETURNED')),
+                             -- The reference of a return or a write-off begins with the id of its order or sale.
+                             later_movement as (
+                            select kind, quantity, reference, at
+                            from stock_movement
+                            where product_id = :wine and kind in ('RECEIVED', 'CORRECTED', 'RETURNED') and at > :at
+                              and left(reference, 36) <> all(:ids::text[]))
+                        select greatest(0, :counted + reported.units + entered.units + came_back.units
+                                           - paid.handed_over - paid.written_off)
+                               - (s.on_hand + paid.in_shop + told.in_shop - sales.to_write_off
+                                  -- Writing off what is missing moves no bottle.
+                                  - greatest(0, s.missing - told.to_write_off))
+                        from stock s,
+                             (select coalesce(sum(bought - gone), 0) as in_shop,
+                                     coalesce(sum(to_write_off), 0) as to_write_off
+                              from told_order) told,
+                             (select coalesce(sum(d.units - written_off - written_off_elsewhere), 0) as to_write_off
+                              from departure d
+                              join stock_allotment on sale_id = d.id and state = 'OPEN') sales,
+                             -- Differences count by their own time, whenever they were recorded.
+                             (select coalesce(sum(quantity), 0) as units
+                              from stock_report
+                              where product_id = :wine and kind = 'DIFFERENCES' and at > :at) reported,
+                             (select coalesce(sum(quantity), 0) as units
+                              from later_movement
+                              where (kind = 'RECEIVED' or kind = 'CORRECTED' and reference !~ '^(count|till|found)/')
+                                -- The write-off of a paid order ends a shortage in the same transaction.
+                                and not (reference ~ '^shortage/' and at in (select updated_at from told_order))) entered,
+                             (select coalesce(sum(m.quantity), 0) as units
+                              from later_movement m
+                              join stock_hold h on h.product_id = :wine
+                               and h.order_id = substring(m.reference from '^[0-9a-f]{8}(?:-[0-9a-f]{4}){4}[0-9a-f]{8}')::uuid
+                              where m.kind = 'RETURNED' and h.state in ('COMMITTED', 'RETURNED')
+                                and h.sent and (h.sent_at > :at) is not true) came_back,
+                             (select coalesce(sum(kept) filter (where not sent), 0) as in_shop,
+                                     coalesce(sum(kept) filter (where sent), 0) as handed_over,
+                                     coalesce(sum(written_off) filter (where updated_at > :at), 0) as written_off
+                              from stock_hold,
+                                   lateral (select case state when 'COMMITTED'
+                                                       then quantity - given_back - written_off end as kept) rest
+                              where product_id = :wine and state in ('COMMITTED', 'RETURNED')
+                                and (not sent or sent and sent_at > :at) and order_id <> all(:ids::uuid[])) paid
+                        where s.product_id = :wine
+                        """)
+                .param("wine", wine.value())
+                .param("counted", count.quantity())
+                .param("at", utc(count.at()))
+                .param("ids", texts(departures, Departure::id))
+                .param("units", ints(departures, Departure::units))
+                .param("handedOver", booleans(departures, Departure::handedOver))
+                .query(Integer.class)
+                .single();
+    }
+}

@@ -1,0 +1,198 @@
+package com.winemall.product.pos;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnChoiceService;
+import com.winemall.spreadsheets.FilePreview;
+import com.winemall.spreadsheets.SpreadsheetReader;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.KnownParameters;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+@RequestMapping("/api/products/stock-updates")
+class StockUpdateController {
+
+    private static final String FILE = MediaType.APPLICATION_OCTET_STREAM_VALUE;
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
+
+    private final UpdateStockHandler updating;
+    private final ColumnChoiceService choices;
+    private final CurrentSettings settings;
+    private final Clock clock;
+
+    StockUpdateController(
+            UpdateStockHandler updating,
+            ColumnChoiceService choices,
+            CurrentSettings settings,
+            Clock clock) {
+        this.updating = updating;
+        this.choices = choices;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /// @param preview whether to return the result without changing stock
+    @Operation(
+            summary = "Create a stock update",
+            description =
+                    """
+                    Records up to 200 lines of point of sale (POS) sales, adjustments or stock
+                    counts; see `docs/integrations.md`. `DIFFERENCES` requires a `reference`, and
+                    `COUNT` an `at` that is not in the future. `taking` shows the sources of a
+                    decrease. A count returns 503 while order-service is unavailable.
+                    """)
+    @RolesAllowed("CELLAR")
+    @PostMapping
+    StockUpdateResult lines(
+            Caller caller,
+            HttpServletRequest request,
+            @RequestParam(defaultValue = "false") boolean preview,
+            @Valid @RequestBody StockUpdate body) {
+        KnownParameters.require(request, "preview");
+        var at = timeOf(body.kind(), body.at());
+        var reference = body.kind() == UpdateKind.COUNT ? at.toString() : body.reference();
+        if (reference == null || reference.isBlank()) {
+            throw ProblemException.invalid("reference", "is required for differences");
+        }
+        List<UpdateLine> lines = new ArrayList<>();
+        for (var line : body.lines()) {
+            lines.add(
+                    new UpdateLine(lines.size() + 1, line.wine(), line.quantity(), reference, at));
+        }
+        return updating.handle(new UpdateStock(body.kind(), lines, caller.name(), preview));
+    }
+
+    @Operation(
+            summary = "Preview a stock file's columns",
+            description = "Returns the detected column mapping, without importing anything.")
+    @RolesAllowed("CELLAR")
+    @PostMapping(path = "/files/columns", consumes = FILE)
+    FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
+        return choices.preview(StockFile.LAYOUT, SpreadsheetReader.read(file), choice);
+    }
+
+    /// @param kind the meaning of the quantities: units sold (`SALES`), signed adjustments
+    ///   (`DIFFERENCES`) or a stocktake (`COUNT`)
+    /// @param at the time of the count, or of rows without their own time
+    /// @param reference the deduplication reference for rows without a receipt number; derived from
+    ///   the file content by default
+    /// @param preview whether to return the result without changing stock
+    @Operation(
+            summary = "Import a stock file",
+            description =
+                    """
+                    Works like `POST /api/products/stock-updates`, but reads the lines from a file.
+                    See `docs/integrations.md` for the format.
+                    """)
+    @RolesAllowed("CELLAR")
+    @PostMapping(path = "/files", consumes = FILE)
+    StockUpdateResult file(
+            Caller caller,
+            HttpServletRequest request,
+            ColumnChoice choice,
+            @RequestParam FileKind kind,
+            @RequestParam(required = false) @Nullable Instant at,
+            @RequestParam(required = false) @Nullable String reference,
+            @RequestParam(defaultValue = "false") boolean preview,
+            @RequestBody byte[] file) {
+        KnownParameters.require(
+                request, "titleRow", "columns", "kind", "at", "reference", "preview");
+        var meaning = kind == FileKind.COUNT ? UpdateKind.COUNT : UpdateKind.DIFFERENCES;
+        var time = timeOf(meaning, at);
+        var mapped = choices.read(StockFile.LAYOUT, SpreadsheetReader.read(file), choice);
+        if (!mapped.has("sku") && !mapped.has("barcode")) {
+            throw ProblemException.invalid("columns", "must include the sku or the barcode");
+        }
+        var zone = settings.get().region().zone();
+        var lines =
+                switch (kind) {
+                    case COUNT -> StockFile.count(mapped, time);
+                    case DIFFERENCES -> StockFile.differences(mapped, 1, reference, time, zone);
+                    case SALES -> StockFile.differences(mapped, -1, reference, time, zone);
+                };
+        var result = updating.handle(new UpdateStock(meaning, lines, caller.name(), preview));
+        if (!preview) {
+            choices.remember(mapped);
+        }
+        return result;
+    }
+
+    private Instant timeOf(UpdateKind kind, @Nullable Instant at) {
+        var now = clock.instant();
+        if (kind == UpdateKind.COUNT && (at == null || at.isAfter(now.plus(CLOCK_SKEW_MAX)))) {
+            throw ProblemException.invalid(
+                    "at", "must be the time of the count, which cannot be in the future");
+        }
+        return at == null ? now : at.truncatedTo(ChronoUnit.MICROS);
+    }
+
+    enum FileKind {
+        /// Differences with the opposite sign, as a till's report of its sales has them.
+        SALES,
+        DIFFERENCES,
+        COUNT
+    }
+
+    /// A stock update from a point of sale (POS).
+    ///
+    /// @param kind `DIFFERENCES` for relative adjustments, or `COUNT` for a stocktake that includes
+    ///   paid units still in the shop
+    /// @param reference the deduplication reference, such as a receipt number; required for
+    ///   `DIFFERENCES`
+    /// @param at when the units were sold or counted; required for `COUNT`
+    /// @param lines the quantities by product
+    record StockUpdate(
+            @NotNull UpdateKind kind,
+            @Nullable @Size(max = StockFile.REFERENCE_MAX) String reference,
+            @Nullable Instant at,
+            @NotNull @Size(min = 1, max = 200) List<@NotNull @Valid StockUpdateLine> lines)
+            implements StrictBody {}
+
+    /// A stock update line, which identifies its product by ID, SKU or barcode.
+    ///
+    /// @param productId the product ID
+    /// @param sku the merchant's stock keeping unit (SKU)
+    /// @param barcode the product barcode
+    /// @param quantity the units counted, or the change in units (negative for a sale)
+    record StockUpdateLine(
+            @Nullable UUID productId,
+            @Nullable @Size(max = 100) String sku,
+            @Nullable @Size(max = 500) String barcode,
+            @NotNull @Min(-StockReport.QUANTITY_MAX) @Max(StockReport.QUANTITY_MAX)
+                    Integer quantity)
+            implements StrictBody {
+
+        WineNumber wine() {
+            return new WineNumber(
+                    productId == null ? null : new ProductId(productId),
+                    Objects.requireNonNullElse(sku, ""),
+                    Objects.requireNonNullElse(barcode, ""));
+        }
+    }
+}

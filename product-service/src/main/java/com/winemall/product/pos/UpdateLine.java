@@ -1,0 +1,13 @@
+package com.winemall.product.pos;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// A line of a call, or a row of a file.
+///
+/// @param line its position, from 1
+/// @param quantity the quantity, or null if the row cannot be read
+/// @param reference the reference that identifies a difference or a count among those of its wine
+/// @param at when the units were sold or counted
+record UpdateLine(
+        int line, WineNumber wine, @Nullable Integer quantity, String reference, Instant at) {}

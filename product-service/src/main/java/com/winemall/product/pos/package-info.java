@@ -1,0 +1,9 @@
+/// Stock that a point of sale (till) or staff report in a call or a file, as differences or as a
+/// count (ADR 88). Begin with `UpdateStockHandler`. `RecordPosSaleHandler` of the module `stock`
+/// decides whose bottles such a sale takes.
+@ApplicationModule(allowedDependencies = {"catalogue", "stock"})
+@NullMarked
+package com.winemall.product.pos;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,242 @@
+package com.winemall.product;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.OrderReply;
+import com.winemall.contracts.reply.SagaReply;
+import com.winemall.contracts.reply.ShortageChanged;
+import com.winemall.contracts.reply.StockReply.StockTaken;
+import com.winemall.contracts.topic.Topics;
+import com.winemall.product.stock.Asked;
+import com.winemall.product.stock.PosSaleSources;
+import com.winemall.product.stock.PosSaleSources.FromOrder;
+import com.winemall.product.stock.PosSaleSources.FromSale;
+import com.winemall.product.stock.ReceiveStockHandler;
+import com.winemall.product.stock.RecordPosSaleHandler;
+import com.winemall.product.stock.StockCommandHandler;
+import com.winemall.test.TestClock;
+import com.winemall.test.TestTokens;
+import com.winemall.test.TestTopic;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.client.RestTestClient;
+
+@ProductServiceTest
+class PosSaleIT {
+
+    private final RecordPosSaleHandler posSales;
+    private final StockCommandHandler commands;
+    private final ReceiveStockHandler receiving;
+    private final JdbcClient jdbc;
+    private final RestTestClient http;
+    private final Wines wines;
+    private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
+
+    @AutoClose
+    private final TestTopic<SagaReply> replies = TestTopic.open(Topics.ORCHESTRATOR_REPLIES);
+
+    @AutoClose private final TestTopic<OrderReply> notices = TestTopic.open(Topics.ORDER_REPLIES);
+
+    PosSaleIT(
+            RecordPosSaleHandler posSales,
+            StockCommandHandler commands,
+            JdbcClient jdbc,
+            @Autowired ReceiveStockHandler receiving,
+            @LocalServerPort int port) {
+        this.posSales = posSales;
+        this.commands = commands;
+        this.receiving = receiving;
+        this.jdbc = jdbc;
+        this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
+        this.wines = new Wines(http, admin);
+    }
+
+    @AfterEach
+    void all_invariants_hold() {
+        wines.assertInvariantsHold();
+    }
+
+    @Test
+    void each_wine_of_an_offer_has_its_own_allotment_and_clients_see_only_the_offer() {
+        var first = wines.add(2);
+        var second = wines.add(2);
+        var offer = new SaleId(UUID.randomUUID());
+        var item = new SaleId(UUID.randomUUID());
+        var order = new OrderId(UUID.randomUUID());
+        var lines = new OrderLine[] {new OrderLine(first, 2), new OrderLine(second, 1, null, item)};
+        commands.handle(
+                List.of(
+                        Asked.allot(offer, first, 2, null, 1),
+                        new AllotStock(new CommandId("allot"), item, second, 2, null, offer)));
+        commands.handle(List.of(Asked.reserve(order, offer, lines)));
+
+        var taking = posSales.handle(second, 2, "receipt 1").orElseThrow();
+        commands.handle(List.of(Asked.release(order, lines)));
+
+        assertThat(taking.sales()).containsExactly(new FromSale(offer, 1, false));
+        assertThat(taking.unpaidOrders()).containsExactly(new FromOrder(order, 1));
+        assertThat(posSales.preview(first, 2).orElseThrow().sales())
+                .containsExactly(new FromSale(offer, 2, false));
+        assertThat(receiving.handleFor(offer, second, 3, "more"))
+                .contains(ReceiveStockHandler.Outcome.COUNTED);
+        assertThat(posSales.preview(second, 3).orElseThrow().sales())
+                .containsExactly(new FromSale(offer, 3, false));
+    }
+
+    @Test
+    void a_sale_takes_what_its_preview_has_said_and_takes_it_once() {
+        var wine = wines.add(5);
+        var one = new OrderLine(wine, 1);
+        var sale = new SaleId(UUID.randomUUID());
+        var paid = new OrderId(UUID.randomUUID());
+        var unpaid = new OrderId(UUID.randomUUID());
+        commands.handle(
+                List.of(
+                        Asked.allot(sale, wine, 3, null, 1),
+                        new PromiseAllotment(new CommandId("promise"), sale, 2, TestClock.now()),
+                        Asked.reserve(unpaid, sale, one),
+                        Asked.reserve(paid, null, one),
+                        Asked.commit(paid, one)));
+        var expected =
+                new PosSaleSources(
+                        1,
+                        List.of(new FromSale(sale, 1, false), new FromSale(sale, 1, true)),
+                        List.of(new FromOrder(unpaid, 1)),
+                        List.of(new FromOrder(paid, 1)),
+                        1);
+
+        assertThat(posSales.preview(wine, 6)).contains(expected);
+        assertThat(posSales.handle(wine, 6, "receipt 1")).contains(expected);
+        assertThat(posSales.handle(wine, 6, "receipt 1")).contains(PosSaleSources.NOTHING);
+
+        replies.await(it -> it instanceof StockTaken && it.orderId().equals(unpaid));
+        notices.await(it ->
+                it instanceof AllotmentTaken taken
+                        && taken.saleId().equals(sale)
+                        && taken.quantity() == 3);
+        awaitShort(wine, paid);
+        get("/api/products/shortages")
+                .jsonPath("$[*].orders[?(@.orderId == '" + paid + "')].missing")
+                .isEqualTo(1);
+        get("/audit/sale-units?ids=" + sale).jsonPath("$..allotted").isEqualTo(3);
+        all_invariants_hold();
+
+        wines.receive(wine, 3, "delivery").expectStatus().isOk();
+        awaitShort(wine);
+        assertThat(wines.stock(wine).available()).isEqualTo(2);
+    }
+
+    @Test
+    void bottles_that_a_till_voids_or_a_count_finds_again_return_to_their_sale() {
+        var wine = wines.add(2);
+        var sale = new SaleId(UUID.randomUUID());
+        commands.handle(List.of(Asked.allot(sale, wine, 2, null, 1)));
+        posSales.handle(wine, 2, "receipt 1");
+
+        posSales.takeBack(wine, 1, 0, "till/void");
+        assertThat(wines.stock(wine).available()).isZero();
+        posSales.addCounted(wine, 2, "count/1", "Stock count");
+
+        assertThat(wines.stock(wine).available()).isEqualTo(1);
+        notices.await(it ->
+                it instanceof StockAllotted allotted
+                        && allotted.saleId().equals(sale)
+                        && allotted.quantity() == 4);
+        all_invariants_hold();
+    }
+
+    @Test
+    void a_shortage_ends_if_its_order_had_got_the_bottle_after_all() {
+        var wine = wines.add(1);
+        var one = new OrderLine(wine, 1);
+        var order = new OrderId(UUID.randomUUID());
+        commands.handle(List.of(Asked.reserve(order, null, one), Asked.commit(order, one)));
+        posSales.writeOff(wine, 1, "count 1", "Counted");
+        awaitShort(wine, order);
+
+        jdbc.sql("update stock_hold set sent = true where order_id = ?")
+                .param(order.value())
+                .update();
+
+        awaitShort(wine);
+    }
+
+    @Test
+    void a_write_off_that_crosses_the_pos_takes_the_next_claims_and_takes_them_once() {
+        var wine = wines.add(4);
+        var one = new OrderLine(wine, 1);
+        var sale = new SaleId(UUID.randomUUID());
+        var paid = new OrderId(UUID.randomUUID());
+        var unpaid = new OrderId(UUID.randomUUID());
+        commands.handle(
+                List.of(
+                        Asked.allot(sale, wine, 3, null, 1),
+                        Asked.reserve(unpaid, null, one),
+                        Asked.reserve(paid, sale, one),
+                        Asked.commit(paid, one)));
+        posSales.handle(wine, 2, "receipt 1");
+
+        commands.handle(List.of(Asked.reduce(sale, 0, 2)));
+
+        replies.await(it -> it instanceof StockTaken && it.orderId().equals(unpaid));
+        awaitShort(wine, paid);
+        all_invariants_hold();
+        wines.receive(wine, 5, "delivery").expectStatus().isOk();
+        commands.handle(List.of(Asked.takeBack(paid, one), Asked.returnAllotment(sale, 2)));
+        assertThat(wines.stock(wine).available()).isEqualTo(5);
+    }
+
+    @RepeatedTest(5)
+    void a_concurrent_payment_either_fails_or_leaves_its_order_short() {
+        var wine = wines.add(1);
+        var one = new OrderLine(wine, 1);
+        var order = new OrderId(UUID.randomUUID());
+        commands.handle(List.of(Asked.reserve(order, null, one)));
+
+        var payment =
+                CompletableFuture.supplyAsync(
+                        () -> commands.handle(List.of(Asked.commit(order, one))));
+        var taking = posSales.handle(wine, 1, "receipt 1").orElseThrow();
+
+        boolean hasFailed = payment.join().getFirst().message() instanceof StockTaken;
+        assertThat(hasFailed ? taking.unpaidOrders() : taking.paidOrders())
+                .containsExactly(new FromOrder(order, 1));
+        commands.handle(List.of(Asked.takeBack(order, one)));
+        assertThat(wines.stock(wine).onHand()).isZero();
+    }
+
+    private void awaitShort(ProductId wine, OrderId... orders) {
+        notices.await(it ->
+                it instanceof ShortageChanged report
+                        && report.productId().equals(wine)
+                        && report.orders().equals(List.of(orders)));
+    }
+
+    private RestTestClient.BodyContentSpec get(String path) {
+        return http.get()
+                .uri(path)
+                .header("Authorization", "Bearer " + admin)
+                .exchange()
+                .expectStatus()
+                .isOk()
+                .expectBody();
+    }
+}

@@ -1,0 +1,46 @@
+package com.winemall.wholeshop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.local.demo.PosDemo;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Runs `./mall demo pos`. `-Dmall.all=true` kills each of three services in turn.
+@Tag("nightly")
+class PosKillIT {
+
+    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+
+    static Stream<String> victims() {
+        return Boolean.getBoolean("mall.all")
+                ? Stream.of("product-service", "order-service", "order-orchestrator")
+                : Stream.of("product-service");
+    }
+
+    @ParameterizedTest
+    @MethodSource("victims")
+    void no_bottle_is_handed_over_twice_while_a_till_sells_the_same_wine(String victim)
+            throws InterruptedException {
+        var part = MALL.part(victim);
+        Runnable crash =
+                () -> {
+                    part.kill();
+                    MALL.starting().start(List.of(part));
+                };
+        var report = new StringWriter();
+        // The till's key needs a recent login.
+        MALL.logIn();
+
+        boolean allHold =
+                new PosDemo(MALL.client(), MALL.admin(), crash, new PrintWriter(report)).run();
+
+        assertThat(allHold).as("%s", report).isTrue();
+    }
+}
