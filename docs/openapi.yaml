@@ -1879,66 +1879,66 @@ paths:
       summary: Retrieve checkout options
       tags:
       - OrderPaymentMethods
-  /api/closure:
+  /api/holiday:
     delete:
       description: |-
-        Reopens the shop immediately, or cancels a scheduled closure.
+        Reopens the shop immediately, or cancels a scheduled holiday.
 
         **Roles:** `ADMIN`.
-      operationId: closureRemove
+      operationId: holidayRemove
       responses:
         "204":
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: End the holiday closure
+      summary: End the holiday
       tags:
-      - Closure
+      - Holiday
       x-roles:
       - ADMIN
     get:
       description: |-
-        Returns the current or next closure. While `closed` is true, new orders, entries, allocation requests and grants fail with `SHOP_CLOSED`, which includes `until` and `message`. Idempotent retries of earlier orders still return their stored response. A closure extends customers' deadlines.
+        Returns the current or next holiday. While `closed` is true, new orders, entries, allocation requests and grants fail with `SHOP_ON_HOLIDAY`, which includes `until` and `message`. Idempotent retries of earlier orders still return their stored response. A holiday extends customers' deadlines.
 
         **Roles:** none; no authentication is required.
-      operationId: closureFind
+      operationId: holidayFind
       responses:
         "200":
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/ClosureView"
+                $ref: "#/components/schemas/HolidayView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Retrieve the holiday closure
+      summary: Retrieve the holiday
       tags:
-      - Closure
+      - Holiday
     put:
       description: |-
-        Replaces any existing closure. `from` defaults to now, and `until` must be within a year.
+        Replaces any existing holiday. `from` defaults to now, and `until` must be within a year.
 
         **Roles:** `ADMIN`.
-      operationId: closureSet
+      operationId: holidaySet
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/NewClosure"
+              $ref: "#/components/schemas/NewHoliday"
         required: true
       responses:
         "200":
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/ClosureView"
+                $ref: "#/components/schemas/HolidayView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Schedule a holiday closure
+      summary: Schedule a holiday
       tags:
-      - Closure
+      - Holiday
       x-roles:
       - ADMIN
   /api/coupon-campaigns:
@@ -3109,7 +3109,7 @@ paths:
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: customerOrderPlace
       parameters:
       - description: The customer ID.
@@ -3154,7 +3154,7 @@ paths:
       - 409 ORDERING_PAUSED
       - 409 REQUEST_IN_PROGRESS
       - 409 RESERVATION_LIMIT_REACHED
-      - 409 SHOP_CLOSED
+      - 409 SHOP_ON_HOLIDAY
       - 409 UNPAID_LIMIT_REACHED
       - 422 IDEMPOTENCY_KEY_REUSED
       - 503 SELLING_STOPPED
@@ -3962,7 +3962,7 @@ paths:
 
         `items` lists each wine. The matching top-level fields describe the first wine, with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`, `SCHEDULED` and `CLOSED` that any item has, and `cancellationMessage` is present only if all wines were cancelled.
 
-        Ballots include `ballot`, in which large counts can be 5 s stale. A ballot is `OPEN` from `startsAt` to `endsAt`, and until then released bottles go to the next entries in the draw. `endsAt` is extended if the draw has not happened by then, and by any shop closure after the draw.
+        Ballots include `ballot`, in which large counts can be 5 s stale. A ballot is `OPEN` from `startsAt` to `endsAt`, and until then released bottles go to the next entries in the draw. `endsAt` is extended if the draw has not happened by then, and by any shop holiday after the draw.
 
         **Roles:** none; no authentication is required.
 
@@ -4280,7 +4280,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: listGive
       parameters:
       - description: The sale ID.
@@ -4330,7 +4330,7 @@ paths:
       - 404 SALE_NOT_FOUND
       - 409 OVER_ALLOCATED
       - 409 REQUEST_IN_PROGRESS
-      - 409 SHOP_CLOSED
+      - 409 SHOP_ON_HOLIDAY
       - 409 WRONG_STATUS
       - 422 IDEMPOTENCY_KEY_REUSED
       - 503 SELLING_STOPPED
@@ -4829,7 +4829,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 400 `INVALID_TICKET`; 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`; 409 `ALREADY_ENTERED`, `BELOW_MINIMUM`, `SALE_CLOSED`, `SALE_NOT_OPEN`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `SOLD_OUT`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 400 `INVALID_TICKET`; 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`; 409 `ALREADY_ENTERED`, `BELOW_MINIMUM`, `SALE_CLOSED`, `SALE_NOT_OPEN`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `SHOP_NOT_OPEN`, `SOLD_OUT`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: entryEnter
       parameters:
       - description: The sale ID.
@@ -4900,7 +4900,7 @@ paths:
       - 409 SALE_CLOSED
       - 409 SALE_NOT_OPEN
       - 409 REQUEST_IN_PROGRESS
-      - 409 SHOP_CLOSED
+      - 409 SHOP_ON_HOLIDAY
       - 409 SHOP_NOT_OPEN
       - 409 SOLD_OUT
       - 409 WRONG_STATUS
@@ -5887,7 +5887,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`, `SHOP_ON_HOLIDAY`, `SHOP_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
       operationId: allocationRequestSave
       parameters:
       - description: The sale ID.
@@ -5932,7 +5932,7 @@ paths:
       - 404 SALE_NOT_FOUND
       - 409 SALE_CLOSED
       - 409 SALE_NOT_OPEN
-      - 409 SHOP_CLOSED
+      - 409 SHOP_ON_HOLIDAY
       - 409 SHOP_NOT_OPEN
       - 409 ALLOCATION_REQUEST_GRANTED
       - 409 WRONG_STATUS
@@ -5945,7 +5945,7 @@ paths:
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`, `ALLOCATION_REQUEST_NOT_FOUND`; 409 `CUSTOMER_OWES_PAYMENTS`, `SALE_NOT_CLOSED`, `NOT_ENOUGH_STOCK`, `SHOP_CLOSED`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`, `ALLOCATION_REQUEST_NOT_FOUND`; 409 `CUSTOMER_OWES_PAYMENTS`, `SALE_NOT_CLOSED`, `NOT_ENOUGH_STOCK`, `SHOP_ON_HOLIDAY`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
       operationId: allocationRequestGrant
       parameters:
       - description: The sale ID.
@@ -5996,7 +5996,7 @@ paths:
       - 409 CUSTOMER_OWES_PAYMENTS
       - 409 SALE_NOT_CLOSED
       - 409 NOT_ENOUGH_STOCK
-      - 409 SHOP_CLOSED
+      - 409 SHOP_ON_HOLIDAY
       - 409 ALLOCATION_REQUEST_GRANTED
       - 409 WRONG_STATUS
       - 503 SELLING_STOPPED
@@ -7117,7 +7117,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `SHOP_NOT_OPEN`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: orderPlace
       parameters:
       - description: "The time to wait for the order's outcome, in seconds, such as\
@@ -7201,7 +7201,7 @@ paths:
       - 409 ORDERING_PAUSED
       - 409 REQUEST_IN_PROGRESS
       - 409 RESERVATION_LIMIT_REACHED
-      - 409 SHOP_CLOSED
+      - 409 SHOP_ON_HOLIDAY
       - 409 SHOP_NOT_OPEN
       - 409 UNPAID_LIMIT_REACHED
       - 422 IDEMPOTENCY_KEY_REUSED
@@ -8885,7 +8885,7 @@ paths:
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `RESERVATION_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: offlinePaymentChoose
       parameters:
       - description: The order ID.
@@ -8924,7 +8924,7 @@ paths:
       - 409 NOT_PAYABLE
       - 409 ORDERING_PAUSED
       - 409 RESERVATION_LIMIT_REACHED
-      - 409 SHOP_CLOSED
+      - 409 SHOP_ON_HOLIDAY
       - 409 TOTAL_ROSE
       - 409 UNPAID_LIMIT_REACHED
       - 409 PAYMENT_METHOD_NOT_OFFERED
@@ -18686,14 +18686,14 @@ components:
           description: Whether to also invalidate unused coupons.
       required:
       - reason
-    Closure:
+    Holiday:
       type: object
-      description: "A holiday closure, during which the shop accepts no new orders."
+      description: "A holiday, during which the shop accepts no new orders."
       properties:
         from:
           type: string
           format: date-time
-          description: When the closure starts.
+          description: When the holiday starts.
         message:
           $ref: "#/components/schemas/LocalizedText"
           description: The notice shown to customers.
@@ -18705,9 +18705,9 @@ components:
       - from
       - message
       - until
-    ClosureMessage:
+    HolidayMessage:
       type: object
-      description: "A closure notice, by language."
+      description: "A holiday notice, by language."
       properties:
         en:
           type: string
@@ -18730,16 +18730,16 @@ components:
       required:
       - en
       - ko
-    ClosureView:
+    HolidayView:
       type: object
-      description: The shop's holiday closure status.
+      description: The shop's holiday status.
       properties:
         closed:
           type: boolean
           description: Whether the shop is currently closed.
-        closure:
-          $ref: "#/components/schemas/Closure"
-          description: "The current or next closure, if any."
+        holiday:
+          $ref: "#/components/schemas/Holiday"
+          description: "The current or next holiday, if any."
       required:
       - closed
     Code:
@@ -23565,16 +23565,16 @@ components:
           pattern: "^(?:[\\P{Cc}\\r\\n]*)$"
       required:
       - message
-    NewClosure:
+    NewHoliday:
       type: object
-      description: A request to schedule a holiday closure.
+      description: A request to schedule a holiday.
       properties:
         from:
           type: string
           format: date-time
-          description: When the closure starts; defaults to now.
+          description: When the holiday starts; defaults to now.
         message:
-          $ref: "#/components/schemas/ClosureMessage"
+          $ref: "#/components/schemas/HolidayMessage"
           description: The notice shown to customers.
         until:
           type: string
@@ -24767,7 +24767,7 @@ components:
       - stuck
     Opening:
       type: object
-      description: "The shop's launch status, which is independent of holiday closures."
+      description: "The shop's launch status, which is independent of holidays."
       properties:
         open:
           type: boolean
@@ -32347,7 +32347,7 @@ x-tagGroups:
   - Settings
   - ShopPicture
   - Opening
-  - Closure
+  - Holiday
   - Staff
 - name: API keys and webhooks
   tags:

@@ -49,7 +49,7 @@ beforeEach(async () => {
   vi.useFakeTimers();
   vi.stubGlobal("WebSocket", FakeSocket);
   vi.spyOn(Math, "random").mockReturnValue(1);
-  unwatch = watch({ path: "/api/closure", take });
+  unwatch = watch({ path: "/api/holiday", take });
   await act(() => render(<Page />, document.body));
   await vi.runAllTimersAsync();
   latest().open();
@@ -93,7 +93,7 @@ test("the page loads what it may have missed, and watches again on the new conne
 
   expect(take).toHaveBeenCalledExactlyOnceWith();
   expect(listener).toHaveBeenCalledExactlyOnceWith(undefined);
-  expect(latest().sent).toEqual([{ type: "watch", paths: ["/api/closure"] }]);
+  expect(latest().sent).toEqual([{ type: "watch", paths: ["/api/holiday"] }]);
 });
 
 test("an entry stops waiting for its answer as soon as the connection is lost", async () => {

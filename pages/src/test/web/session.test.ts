@@ -12,7 +12,7 @@ beforeEach(() => {
   vi.stubGlobal("fetch", async (path: string, init: RequestInit) =>
     path === "/api/session/refresh"
       ? renew(new Headers(init.headers).get("Idempotency-Key"))
-      : answer(path === "/api/closure" || document.cookie.includes(RENEWED) ? 200 : 401),
+      : answer(path === "/api/holiday" || document.cookie.includes(RENEWED) ? 200 : 401),
   );
 });
 
@@ -24,7 +24,7 @@ test.each([429, 500, 503])(
     renew.mockReturnValue(answer(status));
 
     await expect(get("/api/users/me")).rejects.toBeInstanceOf(Away);
-    await expect(get("/api/closure")).resolves.toEqual({});
+    await expect(get("/api/holiday")).resolves.toEqual({});
     expect(renew).toHaveBeenCalledOnce();
 
     await vi.runAllTimersAsync();
@@ -37,7 +37,7 @@ test("a failed renewal is repeated after Retry-After", async () => {
     document.cookie = RENEWED;
     return answer(200);
   });
-  await get("/api/closure");
+  await get("/api/holiday");
 
   await vi.advanceTimersByTimeAsync(1999);
   expect(renew).toHaveBeenCalledOnce();
@@ -48,9 +48,9 @@ test("a failed renewal is repeated after Retry-After", async () => {
 
 test("retries share an idempotency key, and the next renewal has a new one", async () => {
   renew.mockReturnValueOnce(answer(503)).mockReturnValue(answer(200));
-  await get("/api/closure");
+  await get("/api/holiday");
   await vi.runAllTimersAsync();
-  await get("/api/closure");
+  await get("/api/holiday");
 
   const [first, retry, next] = renew.mock.calls.flat();
   expect(first).toMatch(/^[\w-]{16,64}$/);

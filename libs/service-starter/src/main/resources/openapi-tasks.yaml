@@ -36,7 +36,7 @@
 - name: Invoices
   tags: [Invoice, OrderInvoice]
 - name: Shop settings
-  tags: [Shop, Settings, ShopPicture, Opening, Closure, Staff]
+  tags: [Shop, Settings, ShopPicture, Opening, Holiday, Staff]
 - name: API keys and webhooks
   tags: [ApiKey, WebhookEndpoint, WebhookReceiver]
 - name: Operations

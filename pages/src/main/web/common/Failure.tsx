@@ -17,7 +17,7 @@ export function Failure({ of: problem }: { of: Problem | undefined }) {
         (problem.retryAfter < 60
           ? messages.retry.after.seconds({ seconds: problem.retryAfter })
           : messages.retry.after.minutes({ minutes: Math.ceil(problem.retryAfter / 60) }))}
-      {["ORDERING_PAUSED", "SHOP_CLOSED"].includes(problem.code) &&
+      {["ORDERING_PAUSED", "SHOP_ON_HOLIDAY"].includes(problem.code) &&
         problem.until &&
         messages.retry.from({ time: time(problem.until), day: day(problem.until) })}
       {problem.code === "EMAIL_NOT_CONFIRMED" && <ResendLink />}

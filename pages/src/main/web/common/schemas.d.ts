@@ -137,10 +137,10 @@ export interface paths {
     "/api/checkout": {
         get: operations["orderPaymentMethodsCheckoutOptions"];
     };
-    "/api/closure": {
-        get: operations["closureFind"];
-        put: operations["closureSet"];
-        delete: operations["closureRemove"];
+    "/api/holiday": {
+        get: operations["holidayFind"];
+        put: operations["holidaySet"];
+        delete: operations["holidayRemove"];
     };
     "/api/coupon-campaigns": {
         get: operations["campaignList"];
@@ -1541,19 +1541,19 @@ export interface components {
             reason: string;
             revoke?: boolean;
         };
-        Closure: {
+        Holiday: {
             from: string;
             message: components["schemas"]["LocalizedText"];
             until: string;
         };
-        ClosureMessage: {
+        HolidayMessage: {
             en: string;
             fr?: string;
             ko: string;
         };
-        ClosureView: {
+        HolidayView: {
             closed: boolean;
-            closure?: components["schemas"]["Closure"];
+            holiday?: components["schemas"]["Holiday"];
         };
         Code: {
             code: string;
@@ -2654,9 +2654,9 @@ export interface components {
         NewSaleCancellation: {
             message: string;
         };
-        NewClosure: {
+        NewHoliday: {
             from?: string;
-            message: components["schemas"]["ClosureMessage"];
+            message: components["schemas"]["HolidayMessage"];
             until: string;
         };
         NewDeadline: {
@@ -5277,32 +5277,32 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    closureFind: {
+    holidayFind: {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["ClosureView"];
+                    "application/json": components["schemas"]["HolidayView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    closureSet: {
+    holidaySet: {
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewClosure"];
+                "application/json": components["schemas"]["NewHoliday"];
             };
         };
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["ClosureView"];
+                    "application/json": components["schemas"]["HolidayView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    closureRemove: {
+    holidayRemove: {
         responses: {
             204: {
             };

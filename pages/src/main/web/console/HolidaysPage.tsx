@@ -1,7 +1,7 @@
 import type { Api } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
-import { holidays } from "../common/closure";
+import { holidays } from "../common/holiday";
 import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
@@ -16,10 +16,10 @@ import { languageName } from "./languageName";
 import { Section } from "./Section";
 import { text } from "./text";
 
-const PATH = "/api/closure";
+const PATH = "/api/holiday";
 const DAY = 86_400_000;
 
-type Closure = Api["Closure"];
+type Holiday = Api["Holiday"];
 
 /** Returns the date in the shop's time zone, formatted for a date field. */
 const dayOf = (at: number) => minuteOf(new Date(at).toISOString()).slice(0, 10);
@@ -30,7 +30,7 @@ export function HolidaysPage() {
   const { isBusy, problem, run } = useAction();
   if (!view) return <main id="main" class="page" aria-busy="true" />;
 
-  const { closed, closure } = view;
+  const { closed, holiday } = view;
   const open = async () => {
     await call("DELETE", PATH);
     holidays.set({ closed: false });
@@ -39,14 +39,14 @@ export function HolidaysPage() {
     <Board title={text.areas.holidays}>
       <Section title={closed ? text.shopClosed : text.shopOpen} span={6}>
         <p role="status">
-          {closure
-            ? text.closedBetween({ from: deadline(closure.from), until: deadline(closure.until) })
+          {holiday
+            ? text.closedBetween({ from: deadline(holiday.from), until: deadline(holiday.until) })
             : text.noHolidays}
         </p>
-        {closure && (
+        {holiday && (
           <>
-            <p class="notice">{localized(closure.message)}</p>
-            <Releases during={closure} />
+            <p class="notice">{localized(holiday.message)}</p>
+            <Releases during={holiday} />
             <div class="row">
               <button class="button primary" aria-disabled={isBusy} onClick={() => void run(open)}>
                 {closed ? text.openShop : text.noHolidaysAfterAll}
@@ -56,17 +56,17 @@ export function HolidaysPage() {
         )}
         <Failure of={problem} />
       </Section>
-      <Section title={closure ? text.changeHolidays : text.closeShop} span={6}>
-        <HolidaysForm key={JSON.stringify(closure)} closure={closure} />
+      <Section title={holiday ? text.changeHolidays : text.closeShop} span={6}>
+        <HolidaysForm key={JSON.stringify(holiday)} holiday={holiday} />
       </Section>
     </Board>
   );
 }
 
-function HolidaysForm({ closure }: { closure: Closure | undefined }) {
+function HolidaysForm({ holiday }: { holiday: Holiday | undefined }) {
   const { isBusy, problem, run } = useAction();
   const today = dayOf(now());
-  const message: ByLanguage = closure?.message ?? {};
+  const message: ByLanguage = holiday?.message ?? {};
   const submit = (event: SubmitEvent) => {
     const fields = fieldsOf<"first" | "last">(event);
     const { first, last } = fields;
@@ -86,7 +86,7 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
           type="date"
           name="first"
           label={text.firstDayClosed}
-          defaultValue={closure ? dayOf(Date.parse(closure.from)) : today}
+          defaultValue={holiday ? dayOf(Date.parse(holiday.from)) : today}
           required
         />
         <Field
@@ -94,7 +94,7 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
           name="last"
           label={text.lastDayClosed}
           min={today}
-          defaultValue={closure && dayOf(Date.parse(closure.until) - 1)}
+          defaultValue={holiday && dayOf(Date.parse(holiday.until) - 1)}
           required
         />
       </div>
@@ -115,8 +115,8 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
         <Failure of={problem} />
       )}
       <div class="row">
-        <button class={closure ? "button" : "button primary"} aria-disabled={isBusy}>
-          {closure ? text.saveHolidays : text.closeShop}
+        <button class={holiday ? "button" : "button primary"} aria-disabled={isBusy}>
+          {holiday ? text.saveHolidays : text.closeShop}
         </button>
       </div>
     </form>
@@ -127,7 +127,7 @@ function HolidaysForm({ closure }: { closure: Closure | undefined }) {
  * Names the releases that fall into the holidays. They keep their times, but take no entries while
  * the shop is closed.
  */
-function Releases({ during: { from, until } }: { during: Closure }) {
+function Releases({ during: { from, until } }: { during: Holiday }) {
   const all = useLoaded(apiPath("/api/sales", { size: 100 })).data?.content ?? [];
   const names = all
     .filter(({ status }) => status !== "CLOSED")

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { holidays, useHolidays } from "../common/closure";
+import { holidays, useHolidays } from "../common/holiday";
 import { fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
 import { Frame } from "../common/Frame";
@@ -94,11 +94,11 @@ const NotOpenYet = () => (
 );
 
 function Closed() {
-  const { closed, closure } = holidays.use() ?? {};
-  if (!closed || !closure) return null;
+  const { closed, holiday } = holidays.use() ?? {};
+  if (!closed || !holiday) return null;
   return (
     <p class="notice warning" role="status">
-      {text.closedUntil({ until: deadline(closure.until) })}{" "}
+      {text.closedUntil({ until: deadline(holiday.until) })}{" "}
       {may("holidays") && <a href={paths.holidays}>{text.openEarlier}</a>}
     </p>
   );

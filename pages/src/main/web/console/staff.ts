@@ -58,7 +58,7 @@ const MENU = {
     invoiceSettings: ["PUT /api/settings/invoices"],
     legalSettings: ["PUT /api/settings/terms"],
     contentSettings: ["PUT /api/settings/content"],
-    holidays: ["PUT /api/closure"],
+    holidays: ["PUT /api/holiday"],
     staff: ["GET /api/staff"],
     integrations: ["GET /api/webhooks"],
     opening: ["GET /api/opening"],

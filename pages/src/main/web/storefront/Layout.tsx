@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { shop } from "../common/shop";
 import { messages } from "../messages";
-import { ClosedNotice, useHolidays } from "../common/closure";
+import { ClosedNotice, useHolidays } from "../common/holiday";
 import { Frame } from "../common/Frame";
 import { localized } from "../common/language";
 import { member } from "../common/member";

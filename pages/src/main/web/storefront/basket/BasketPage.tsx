@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
-import { ClosedNotice, holidays } from "../../common/closure";
+import { ClosedNotice, holidays } from "../../common/holiday";
 import { numberOf } from "../../common/orderFacts";
 import { Page } from "../../common/Page";
 import { CancelButton } from "../order/CancelButton";

@@ -29,7 +29,7 @@ class DirectRoutesIT {
     @ParameterizedTest
     @CsvSource({
         "/basket, documents, 200",
-        "/api/closure, shared, 200",
+        "/api/holiday, shared, 200",
         "/api/live, /api/orders/live, 400"
     })
     void a_response_has_the_security_headers_and_is_timed(String path, String name, String status) {
@@ -62,10 +62,10 @@ class DirectRoutesIT {
     void the_rate_limit_is_that_of_the_address_behind_the_proxy() {
         var client = Client.of(port);
 
-        assertThat(Stream.generate(() -> client.get("/api/closure", OWN_PAGE).status()).limit(80))
+        assertThat(Stream.generate(() -> client.get("/api/holiday", OWN_PAGE).status()).limit(80))
                 .contains(429);
 
-        assertThat(Client.of(port).get("/api/closure", OWN_PAGE).status()).isEqualTo(200);
+        assertThat(Client.of(port).get("/api/holiday", OWN_PAGE).status()).isEqualTo(200);
     }
 
     @Test
@@ -91,14 +91,14 @@ class DirectRoutesIT {
     @Test
     void too_many_headers_are_refused() {
         var client = Client.of(port);
-        var request = client.to("/api/closure").headers(OWN_PAGE);
+        var request = client.to("/api/holiday").headers(OWN_PAGE);
         IntStream.range(0, 91).forEach(i -> request.header("X-" + i, "1"));
 
         assertThat(client.send(request).code()).isEqualTo("INVALID_REQUEST");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/basket", "/api/closure", "/api/products", "/api/shop", "/nothing"})
+    @ValueSource(strings = {"/basket", "/api/holiday", "/api/products", "/api/shop", "/nothing"})
     void each_kind_of_route_is_behind_the_same_filters(String path) {
         var client = Client.of(port);
         var foreign = client.to(path).headers(OWN_PAGE).header("Origin", "https://other.example");

@@ -97,7 +97,7 @@ class OverloadIT {
     void a_cached_response_is_refused_only_to_a_poll() {
         letWait(6_000);
         var client = Client.of(port);
-        var request = client.to("/api/closure").header("Sec-Fetch-Site", "same-origin");
+        var request = client.to("/api/holiday").header("Sec-Fetch-Site", "same-origin");
 
         assertThat(client.send(request).status()).isEqualTo(200);
         assertThat(client.send(request.headers(POLL)).status()).isEqualTo(503);

@@ -62,7 +62,7 @@ class RoutesIT {
         "POST,   /api/bank-statements,                    order-service",
         "GET,    /api/bank-transfers,                     order-service",
         "GET,    /api/reports/sales,                      order-service",
-        "PUT,    /api/closure,                            order-service",
+        "PUT,    /api/holiday,                            order-service",
         "GET,    /api/opening,                            order-service",
         "GET,    /api/opening/payments,                   order-service",
         "GET,    /api/opening/identification,             user-service",

@@ -106,7 +106,7 @@ class SettingsIT {
         var wine = "/api/products/" + UUID.randomUUID();
         var price = new AtomicInteger(1);
         PRODUCTS.script(wine, _ -> Mono.just(Map.of("price", price.get())));
-        try (var visitor = OpenPage.ofVisitor(port, "/api/live").watching(wine, "/api/closure");
+        try (var visitor = OpenPage.ofVisitor(port, "/api/live").watching(wine, "/api/holiday");
                 var member = OpenPage.ofMember(port, Tokens.of(Client.newCustomer()));
                 var adult = OpenPage.ofMember(port, Tokens.ofAnAdult(Client.newCustomer()))) {
             Stream.of(visitor, member.watching(wine), adult.watching(wine))

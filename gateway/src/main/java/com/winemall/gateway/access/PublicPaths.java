@@ -30,7 +30,7 @@ public final class PublicPaths {
                     "/api/checkout",
                     "/api/addresses/rules",
                     "/api/fulfilment",
-                    "/api/closure",
+                    "/api/holiday",
                     "/api/login-providers",
                     "/.well-known/**",
                     "/docs/**");

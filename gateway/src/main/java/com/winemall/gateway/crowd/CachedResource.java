@@ -18,7 +18,7 @@ enum CachedResource {
     WINE(UpstreamService.PRODUCT_SERVICE, Audience.CATALOGUE, "/api/products/[\\w-]{1,36}"),
     CAMPAIGNS(
             UpstreamService.COUPON_SERVICE, Audience.CATALOGUE, "/api/coupon-campaigns\\?size=100"),
-    SHOP(UpstreamService.ORDER_SERVICE, Audience.ALL, "/api/(closure|fulfilment)"),
+    SHOP(UpstreamService.ORDER_SERVICE, Audience.ALL, "/api/(holiday|fulfilment)"),
     LOGIN_PROVIDERS(UpstreamService.USER_SERVICE, Audience.ALL, "/api/login-providers"),
     STORES(UpstreamService.ORDER_SERVICE, Audience.MEMBERS, "/api/stores");
 

@@ -23,7 +23,7 @@ class PreloadRenderer {
 
     private static final String RELEASE = "/api/sales/{id}";
     private static final String STORY = RELEASE + "/story";
-    private static final String CLOSURE = "/api/closure";
+    private static final String HOLIDAY = "/api/holiday";
     private static final String STORES = "/api/stores";
 
     /// The API paths to preload, keyed by page. A release also preloads its wines, and the stores,
@@ -34,13 +34,13 @@ class PreloadRenderer {
                             HtmlHeadFactory.RELEASE,
                             RELEASE,
                             STORY,
-                            CLOSURE,
+                            HOLIDAY,
                             "/api/fulfilment",
                             STORES),
-                    page("/coupons", CLOSURE, "/api/coupon-campaigns?size=100"),
-                    page("/login", CLOSURE, "/api/login-providers"),
-                    page("/join", CLOSURE, "/api/login-providers"),
-                    page("/orders/{id}", CLOSURE, STORES));
+                    page("/coupons", HOLIDAY, "/api/coupon-campaigns?size=100"),
+                    page("/login", HOLIDAY, "/api/login-providers"),
+                    page("/join", HOLIDAY, "/api/login-providers"),
+                    page("/orders/{id}", HOLIDAY, STORES));
 
     private final MicroCache cache;
     private final Clock clock;

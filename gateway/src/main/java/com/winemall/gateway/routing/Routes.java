@@ -76,7 +76,7 @@ class Routes {
                 "/api/pickups",
                 "/api/offline-payments",
                 "/api/withdrawals/**");
-        add(ORDER_SERVICE, ORDINARY, "/api/addresses/**", "/api/carriers", "/api/closure");
+        add(ORDER_SERVICE, ORDINARY, "/api/addresses/**", "/api/carriers", "/api/holiday");
         add(ORDER_SERVICE, ORDINARY, "/api/settings/**");
         add(ORDER_SERVICE, OPERATIONS, "/api/shipments/imports/**");
         add(ORDER_SERVICE, EXPORT, "/api/bank-statements/**");

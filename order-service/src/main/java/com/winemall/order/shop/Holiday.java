@@ -3,19 +3,17 @@ package com.winemall.order.shop;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.Map;
 
-/// A holiday closure, during which the shop accepts no new orders.
+/// A holiday, during which the shop accepts no new orders.
 ///
-/// @param from when the closure starts
+/// @param from when the holiday starts
 /// @param until when the shop reopens
 /// @param message the notice shown to customers
-@Schema(name = "Closure")
 public record Holiday(Instant from, Instant until, LocalizedText message) {
 
-    public static final Problem SHOP_CLOSED = new Problem("SHOP_CLOSED", 409, "The shop is closed");
+    public static final Problem SHOP_ON_HOLIDAY = new Problem("SHOP_ON_HOLIDAY", 409, "The shop is closed");
 
     boolean includes(Instant now) {
         return !now.isBefore(from) && now.isBefore(until);
@@ -24,7 +22,7 @@ public record Holiday(Instant from, Instant until, LocalizedText message) {
     /// The answer to a request that would lead to a new order.
     public ProblemException refusal() {
         return new ProblemException(
-                SHOP_CLOSED,
+                SHOP_ON_HOLIDAY,
                 "The shop takes new orders again at " + until,
                 Map.of("until", until, "message", message));
     }

@@ -61,7 +61,7 @@ public class HolidayCache implements ChannelListener {
 
     /// Refuses a request that would lead to a new order during a holiday.
     ///
-    /// @throws ProblemException `SHOP_CLOSED`
+    /// @throws ProblemException `SHOP_ON_HOLIDAY`
     public void requireOpen() {
         var holiday = inForce();
         if (holiday.isPresent()) {

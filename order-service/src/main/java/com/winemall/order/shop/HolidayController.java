@@ -30,9 +30,9 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-@Tag(name = "Closure")
+@Tag(name = "Holiday")
 @RestController
-@RequestMapping("/api/closure")
+@RequestMapping("/api/holiday")
 class HolidayController {
 
     private static final Logger log = LoggerFactory.getLogger(HolidayController.class);
@@ -49,13 +49,13 @@ class HolidayController {
     }
 
     @Operation(
-            summary = "Retrieve the holiday closure",
+            summary = "Retrieve the holiday",
             description =
                     """
-                    Returns the current or next closure. While `closed` is true, new orders,
-                    entries, allocation requests and grants fail with `SHOP_CLOSED`, which includes
+                    Returns the current or next holiday. While `closed` is true, new orders,
+                    entries, allocation requests and grants fail with `SHOP_ON_HOLIDAY`, which includes
                     `until` and `message`. Idempotent retries of earlier orders still return their
-                    stored response. A closure extends customers' deadlines.
+                    stored response. A holiday extends customers' deadlines.
                     """)
     @PermitAll
     @GetMapping
@@ -66,10 +66,10 @@ class HolidayController {
     }
 
     @Operation(
-            summary = "Schedule a holiday closure",
+            summary = "Schedule a holiday",
             description =
                     """
-                    Replaces any existing closure. `from` defaults to now, and `until` must be
+                    Replaces any existing holiday. `from` defaults to now, and `until` must be
                     within a year.
                     """)
     @RolesAllowed("ADMIN")
@@ -95,8 +95,8 @@ class HolidayController {
     }
 
     @Operation(
-            summary = "End the holiday closure",
-            description = "Reopens the shop immediately, or cancels a scheduled closure.")
+            summary = "End the holiday",
+            description = "Reopens the shop immediately, or cancels a scheduled holiday.")
     @RolesAllowed("ADMIN")
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -105,30 +105,27 @@ class HolidayController {
         log.atInfo().addKeyValue("callerId", caller.id()).log("holiday removed");
     }
 
-    /// The shop's holiday closure status.
+    /// The shop's holiday status.
     ///
     /// @param closed whether the shop is currently closed
-    /// @param closure the current or next closure, if any
-    @Schema(name = "ClosureView")
-    record HolidayView(boolean closed, @Nullable Holiday closure) {}
+    /// @param holiday the current or next holiday, if any
+    record HolidayView(boolean closed, @Nullable Holiday holiday) {}
 
-    /// A request to schedule a holiday closure.
+    /// A request to schedule a holiday.
     ///
-    /// @param from when the closure starts; defaults to now
+    /// @param from when the holiday starts; defaults to now
     /// @param until when the shop reopens, at most a year ahead
     /// @param message the notice shown to customers
-    @Schema(name = "NewClosure")
     record NewHoliday(
             @Nullable Instant from,
             @NotNull Instant until,
             @NotNull @Valid HolidayMessage message) {}
 
-    /// A closure notice, by language.
+    /// A holiday notice, by language.
     ///
     /// @param ko the Korean text
     /// @param en the English text
     /// @param others the text in other languages, by language code
-    @Schema(name = "ClosureMessage")
     record HolidayMessage(
             @NotBlank @Size(max = 300) String ko,
             @NotBlank @Size(max = 300) String en,

@@ -568,16 +568,16 @@ class ReleaseSaleIT {
         var holiday =
                 "{\"until\":\"%s\",\"message\":{\"ko\":\"휴무\",\"en\":\"Away\"}}"
                         .formatted(TestClock.now().plusSeconds(60));
-        admin.put("/api/closure", holiday).expect(200);
+        admin.put("/api/holiday", holiday).expect(200);
         try {
             assertThat(
                             batch(List.of(batched(sale, newGuest().token())))
                                     .at("/0/response/body")
                                     .asString())
-                    .contains("SHOP_CLOSED");
-            assertThat(enter(sale, newGuest()).code()).isEqualTo("SHOP_CLOSED");
+                    .contains("SHOP_ON_HOLIDAY");
+            assertThat(enter(sale, newGuest()).code()).isEqualTo("SHOP_ON_HOLIDAY");
         } finally {
-            admin.delete("/api/closure");
+            admin.delete("/api/holiday");
         }
     }
 

@@ -41,7 +41,7 @@ class HolidayIT {
 
     @AfterEach
     void open() {
-        shop.admin.delete("/api/closure").expect(204);
+        shop.admin.delete("/api/holiday").expect(204);
     }
 
     @Test
@@ -61,13 +61,13 @@ class HolidayIT {
                                         sale + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))
                 .allSatisfy(answer -> {
-                    assertThat(answer.code()).isEqualTo("SHOP_CLOSED");
+                    assertThat(answer.code()).isEqualTo("SHOP_ON_HOLIDAY");
                     assertThat(answer.text("until")).isEqualTo(tomorrow.toString());
                     assertThat(answer.text("/message/ko")).isEqualTo("설 연휴");
                 });
-        assertThat(shop.admin.put(sale + "/allocation-requests/me", one).code()).isEqualTo("SHOP_CLOSED");
+        assertThat(shop.admin.put(sale + "/allocation-requests/me", one).code()).isEqualTo("SHOP_ON_HOLIDAY");
 
-        shop.admin.delete("/api/closure").expect(204);
+        shop.admin.delete("/api/holiday").expect(204);
         shop.customer.withKey("a key").post("/api/orders", ORDER).expect(202);
     }
 
@@ -108,15 +108,15 @@ class HolidayIT {
     void a_holiday_begins_and_ends_by_itself() {
         var planned = close(tomorrow, tomorrow.plusSeconds(60));
         assertThat(planned.text("closed")).isEqualTo("false");
-        assertThat(planned.time("/closure/from")).isEqualTo(tomorrow);
+        assertThat(planned.time("/holiday/from")).isEqualTo(tomorrow);
         shop.customer.post("/api/orders", ORDER).expect(202);
 
         TestClock.RUNNING.advanceTo(tomorrow);
-        shop.customer.post("/api/orders", ORDER).assertProblem(409, "SHOP_CLOSED");
-        assertThat(shop.admin.get("/api/closure").text("closed")).isEqualTo("true");
+        shop.customer.post("/api/orders", ORDER).assertProblem(409, "SHOP_ON_HOLIDAY");
+        assertThat(shop.admin.get("/api/holiday").text("closed")).isEqualTo("true");
         TestClock.RUNNING.advance(Duration.ofMinutes(1));
         shop.customer.post("/api/orders", ORDER).expect(202);
-        assertThat(shop.admin.get("/api/closure").has("closure")).isFalse();
+        assertThat(shop.admin.get("/api/holiday").has("holiday")).isFalse();
     }
 
     @Test
@@ -127,7 +127,7 @@ class HolidayIT {
                 .update();
         jdbc.sql("notify holiday_changed, 'changed'").update();
 
-        await().until(() -> shop.admin.get("/api/closure").at("/closed").asBoolean());
+        await().until(() -> shop.admin.get("/api/holiday").at("/closed").asBoolean());
     }
 
     @Test
@@ -136,7 +136,7 @@ class HolidayIT {
         close(tomorrow, tomorrow).expect(400);
         close(now, now.plus(Duration.ofDays(400))).expect(400);
 
-        assertThat(shop.admin.get("/api/closure").has("closure")).isFalse();
+        assertThat(shop.admin.get("/api/holiday").has("holiday")).isFalse();
     }
 
     private Answer close(Instant from, Instant until) {
@@ -145,6 +145,6 @@ class HolidayIT {
                 {"from":"%s","until":"%s","message":{"ko":"설 연휴","en":"New Year"}}
                 """
                         .formatted(from, until);
-        return shop.admin.put("/api/closure", body);
+        return shop.admin.put("/api/holiday", body);
     }
 }

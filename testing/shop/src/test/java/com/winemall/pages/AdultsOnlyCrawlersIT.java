@@ -60,9 +60,9 @@ class AdultsOnlyCrawlersIT {
                 .contains(release.path(), release.path() + "/story")
                 .hasSize(6);
         assertThat(PageRoutesIT.answersIn(others).propertyNames())
-                .containsExactly("/api/closure", "/api/fulfilment", "/api/stores");
+                .containsExactly("/api/holiday", "/api/fulfilment", "/api/stores");
         assertThat(PageRoutesIT.answersIn(visitors).propertyNames())
-                .containsExactly("/api/closure", "/api/fulfilment");
+                .containsExactly("/api/holiday", "/api/fulfilment");
     }
 
     private String get(String path) throws Exception {

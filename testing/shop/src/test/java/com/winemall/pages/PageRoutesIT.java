@@ -206,7 +206,7 @@ class PageRoutesIT {
 
         assertThat(visitors.propertyNames())
                 .containsExactly(
-                        "/api/closure",
+                        "/api/holiday",
                         release.path(),
                         release.path() + "/story",
                         "/api/fulfilment",

@@ -51,7 +51,7 @@ class EveryOperationIT {
     /// Other tests use the same mall.
     @AfterEach
     void undo_what_concerns_the_whole_shop() {
-        MALL.client().delete("/api/closure", MALL.admin()).expect(204);
+        MALL.client().delete("/api/holiday", MALL.admin()).expect(204);
         MALL.client()
                 .put(
                         "/api/notifications/new-order-recipients",

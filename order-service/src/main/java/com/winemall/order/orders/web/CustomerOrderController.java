@@ -92,7 +92,7 @@ class CustomerOrderController {
         "409 FULFILMENT_NOT_POSSIBLE",
         "409 ORDERING_PAUSED",
         "409 RESERVATION_LIMIT_REACHED",
-        "409 SHOP_CLOSED",
+        "409 SHOP_ON_HOLIDAY",
         "409 UNPAID_LIMIT_REACHED",
         "503 SELLING_STOPPED"
     })

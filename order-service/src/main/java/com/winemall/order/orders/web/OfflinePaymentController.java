@@ -113,7 +113,7 @@ class OfflinePaymentController {
         "409 NOT_PAYABLE",
         "409 ORDERING_PAUSED",
         "409 RESERVATION_LIMIT_REACHED",
-        "409 SHOP_CLOSED",
+        "409 SHOP_ON_HOLIDAY",
         "409 TOTAL_ROSE",
         "409 UNPAID_LIMIT_REACHED",
         "409 PAYMENT_METHOD_NOT_OFFERED",

@@ -103,7 +103,7 @@ class OrderController {
         "409 FULFILMENT_NOT_POSSIBLE",
         "409 ORDERING_PAUSED",
         "409 RESERVATION_LIMIT_REACHED",
-        "409 SHOP_CLOSED",
+        "409 SHOP_ON_HOLIDAY",
         "409 SHOP_NOT_OPEN",
         "409 UNPAID_LIMIT_REACHED",
         "503 SELLING_STOPPED"

@@ -94,7 +94,7 @@ class GrantController {
         "403 CONFLICT_OF_INTEREST",
         "404 SALE_NOT_FOUND",
         "409 OVER_ALLOCATED",
-        "409 SHOP_CLOSED",
+        "409 SHOP_ON_HOLIDAY",
         "409 WRONG_STATUS",
         "503 SELLING_STOPPED"
     })

@@ -127,7 +127,7 @@ class AllocationRequestController {
         "404 SALE_NOT_FOUND",
         "409 SALE_CLOSED",
         "409 SALE_NOT_OPEN",
-        "409 SHOP_CLOSED",
+        "409 SHOP_ON_HOLIDAY",
         "409 SHOP_NOT_OPEN",
         "409 ALLOCATION_REQUEST_GRANTED",
         "409 WRONG_STATUS"
@@ -213,7 +213,7 @@ class AllocationRequestController {
         "409 CUSTOMER_OWES_PAYMENTS",
         "409 SALE_NOT_CLOSED",
         "409 NOT_ENOUGH_STOCK",
-        "409 SHOP_CLOSED",
+        "409 SHOP_ON_HOLIDAY",
         "409 ALLOCATION_REQUEST_GRANTED",
         "409 WRONG_STATUS",
         "503 SELLING_STOPPED"

@@ -137,7 +137,7 @@ class EntryController {
         "409 BELOW_MINIMUM",
         "409 SALE_CLOSED",
         "409 SALE_NOT_OPEN",
-        "409 SHOP_CLOSED",
+        "409 SHOP_ON_HOLIDAY",
         "409 SHOP_NOT_OPEN",
         "409 SOLD_OUT",
         "409 WRONG_STATUS",

@@ -229,7 +229,7 @@ class SaleController {
                     Ballots include `ballot`, in which large counts can be 5 s stale. A ballot is
                     `OPEN` from `startsAt` to `endsAt`, and until then released bottles go to the
                     next entries in the draw. `endsAt` is extended if the draw has not happened by
-                    then, and by any shop closure after the draw.
+                    then, and by any shop holiday after the draw.
                     """)
     @PermitAll
     @ProblemCodes("404 SALE_NOT_FOUND")

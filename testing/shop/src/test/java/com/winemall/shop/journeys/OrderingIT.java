@@ -128,11 +128,11 @@ class OrderingIT extends Journey {
         var shopper = shop.newShopper();
         var until = shop.now().plus(Duration.ofDays(1));
         var holiday = Map.of("until", until, "message", Map.of("en", "Harvest", "ko", "수확"));
-        merchant.login().put("/api/closure", holiday).expect(200);
-        merchant.afterTest(() -> merchant.login().delete("/api/closure").expect(204));
+        merchant.login().put("/api/holiday", holiday).expect(200);
+        merchant.afterTest(() -> merchant.login().delete("/api/holiday").expect(204));
 
         var refusal = shopper.tryToOrder(wine, 1, Map.of(), "during the holiday");
-        assertThat(outcomeOf(refusal)).isEqualTo("SHOP_CLOSED");
+        assertThat(outcomeOf(refusal)).isEqualTo("SHOP_ON_HOLIDAY");
 
         shop.advanceClockTo(until);
         assertThat(shopper.order(wine, 1).status()).isEqualTo("NOTPAYED");

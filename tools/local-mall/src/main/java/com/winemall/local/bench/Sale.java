@@ -45,10 +45,10 @@ public record Sale(
                                 Stream.of(
                                         state(),
                                         state() + "/story",
-                                        "/api/closure",
+                                        "/api/holiday",
                                         "/api/fulfilment"),
                                 wines.stream().map(it -> "/api/products/" + it))
                         .toList()
-                : List.of("/api/closure", "/api/coupons?size=100", state());
+                : List.of("/api/holiday", "/api/coupons?size=100", state());
     }
 }

@@ -94,7 +94,7 @@ final class Visit {
         int stores = document.indexOf('"' + STORES + '"');
         store = stores < 0 ? null : field(document.substring(stores), "id");
         results.loads.addSince(began);
-        tab.connect(List.of(sale.state(), "/api/closure"));
+        tab.connect(List.of(sale.state(), "/api/holiday"));
         for (int attempt = 1; renewAgainAt != 0; attempt++) {
             if (attempt == REFRESH_ATTEMPTS) {
                 throw new IllegalStateException("token refresh failed");
@@ -124,7 +124,7 @@ final class Visit {
     private void logIn(Login login, List<String> assets) {
         var document = tab.get("/login").text();
         assets.forEach(tab::get);
-        Stream.of("/api/closure", "/api/login-providers")
+        Stream.of("/api/holiday", "/api/login-providers")
                 .filter(path -> !document.contains('"' + path + '"'))
                 .forEach(tab::get);
         var credentials = Map.of("email", login.email(), "password", login.password());
@@ -297,7 +297,7 @@ final class Visit {
 
         long began = now();
         var document = tab.get(wayBack.getRawPath() + "?" + wayBack.getRawQuery()).text();
-        Stream.of("/api/closure", STORES)
+        Stream.of("/api/holiday", STORES)
                 .filter(it -> !document.contains('"' + it + '"'))
                 .forEach(tab::get);
         var token = wayBack.getQuery().split("[=&]", -1)[1];
@@ -318,7 +318,7 @@ final class Visit {
         // The payment is refused if the provider's webhook has come first.
         boolean isRefused = answer.status() == 409;
         var status = field((isRefused ? tab.get(path) : answer).text(), "status");
-        tab.connect(List.of("/api/closure"));
+        tab.connect(List.of("/api/holiday"));
         while (status.equals("PAYING") && now() < began + PATIENCE) {
             var paid = tab.await(now() + ORDER_PACE, frame -> frame.contains("\"PREPARING\""));
             boolean hasOrder = paid != null && paid.contains("\"order\":");

@@ -9,11 +9,11 @@ import { useEffect } from "preact/hooks";
 const PACE = 60_000;
 
 /** The shop's present or next holidays. */
-export const holidays = createStore<Api["ClosureView"] | undefined>(undefined);
+export const holidays = createStore<Api["HolidayView"] | undefined>(undefined);
 
 /** Loads [holidays] once for each document. */
 export function useHolidays() {
-  const { data } = useLoaded("/api/closure", (it) => it.closure && PACE, true);
+  const { data } = useLoaded("/api/holiday", (it) => it.holiday && PACE, true);
   useEffect(() => holidays.set(data), [data]);
 }
 
@@ -21,13 +21,13 @@ export function useHolidays() {
  * Tells customers until when the shop is closed, and why. Renders nothing while the shop is open.
  */
 export function ClosedNotice() {
-  const { closed, closure } = holidays.use() ?? {};
-  if (!closed || !closure) return null;
+  const { closed, holiday } = holidays.use() ?? {};
+  if (!closed || !holiday) return null;
   return (
     <p class="notice warning" role="status">
-      <b>{messages.problems.SHOP_CLOSED}</b>{" "}
-      {messages.retry.from({ time: time(closure.until), day: day(closure.until) })}{" "}
-      {localized(closure.message)}
+      <b>{messages.problems.SHOP_ON_HOLIDAY}</b>{" "}
+      {messages.retry.from({ time: time(holiday.until), day: day(holiday.until) })}{" "}
+      {localized(holiday.message)}
     </p>
   );
 }
