@@ -6747,7 +6747,7 @@ components:
                 - "0199a0b0-0000-7000-8000-000000000090"
               unclaimed: true
               unconfirmed: false
-              advertising:
+              marketing:
                 agreed: true
                 at: "2026-01-02T03:04:05.006007Z"
                 imported: true
@@ -7434,8 +7434,8 @@ components:
             type: string
             description: The W3C trace context.
   schemas:
-    AdvertisingDecision:
-      title: AdvertisingDecision
+    MarketingDecision:
+      title: MarketingDecision
       type: object
       required:
         - agreed
@@ -7454,7 +7454,7 @@ components:
           description: true if the decision comes from the merchant's file; no email confirms it
         unsubscribeToken:
           type: string
-          description: "the token for the link `/api/advertising/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
+          description: "the token for the link `/api/marketing/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
       description: A member's latest email marketing consent decision.
     CampaignId:
       title: CampaignId
@@ -7619,10 +7619,10 @@ components:
         unconfirmed:
           type: boolean
           description: true if the member signed up with the address and has not confirmed it
-        advertising:
-          title: AdvertisingDecision
+        marketing:
+          title: MarketingDecision
           allOf:
-            - $ref: "#/components/schemas/AdvertisingDecision"
+            - $ref: "#/components/schemas/MarketingDecision"
           description: "the marketing consent; absent if the member has not decided, or has yet to confirm their address"
         minor:
           type: boolean

@@ -208,7 +208,7 @@ paths:
       - 404 NOT_FOUND
       x-roles:
       - CUSTOMER
-  /api/advertising/unsubscribe:
+  /api/marketing/unsubscribe:
     get:
       description: |-
         Redirects (303) to a confirmation page, without unsubscribing.
@@ -216,7 +216,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`.
-      operationId: advertisingAskToEndAdvertising
+      operationId: marketingAskToEndMarketing
       parameters:
       - description: The token from the emailed link.
         in: query
@@ -234,7 +234,7 @@ paths:
       security: []
       summary: Show the marketing unsubscribe page
       tags:
-      - Advertising
+      - Marketing
       x-problem-codes:
       - 400 INVALID_LINK
     post:
@@ -244,7 +244,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`.
-      operationId: advertisingEndAdvertising
+      operationId: marketingEndMarketing
       parameters:
       - description: The token from the emailed link.
         in: query
@@ -262,7 +262,7 @@ paths:
       security: []
       summary: Unsubscribe from marketing emails
       tags:
-      - Advertising
+      - Marketing
       x-problem-codes:
       - 400 INVALID_LINK
   /api/allocations:
@@ -1206,7 +1206,7 @@ paths:
       - ClaimAccount
     put:
       description: |-
-        Confirms the email address, but does not verify age. Omit `advertising` to keep an imported consent. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox.
+        Confirms the email address, but does not verify age. Omit `marketing` to keep an imported consent. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox.
 
         **Roles:** none; no authentication is required.
 
@@ -14620,7 +14620,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Creates an account and emails a confirmation link. `locale` is `ko` (the default), `en` or another shop language. `advertising: true` gives marketing consent. `EMAIL_TAKEN` includes `unclaimed: true` if the address belongs to an imported account.
+        Creates an account and emails a confirmation link. `locale` is `ko` (the default), `en` or another shop language. `marketing: true` gives marketing consent. `EMAIL_TAKEN` includes `unclaimed: true` if the address belongs to an imported account.
 
         If the shop requires proof of work, `PROOF_REQUIRED` includes an ALTCHA `challenge` for this address. Solve it and send the payload as `proof`. Each solution is valid for one account.
 
@@ -15056,7 +15056,7 @@ paths:
       - 429 LOGIN_LOCKED
       x-roles:
       - CUSTOMER
-  /api/users/me/advertising:
+  /api/users/me/marketing:
     put:
       description: |-
         Consent takes effect once the email address is confirmed. Each change is confirmed by email. If age verification identified the user as a minor, opting in returns `UNDER_AGE` until they pass it.
@@ -15064,12 +15064,12 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `UNDER_AGE`.
-      operationId: advertisingDecideOnAdvertising
+      operationId: marketingDecideOnMarketing
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/AdvertisingWish"
+              $ref: "#/components/schemas/MarketingConsentChange"
         required: true
       responses:
         "200":
@@ -15082,7 +15082,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Update your marketing consent
       tags:
-      - Advertising
+      - Marketing
       x-problem-codes:
       - 403 UNDER_AGE
       x-roles:
@@ -15678,7 +15678,7 @@ paths:
       - SUPPORT
       - ACCOUNTING
       - ADMIN
-  /api/users/{id}/advertising-consent:
+  /api/users/{id}/marketing-consent:
     delete:
       description: |-
         Staff can withdraw consent, but only the customer can give it.
@@ -16678,7 +16678,7 @@ components:
       type: object
       description: A request to claim an imported account.
       properties:
-        advertising:
+        marketing:
           type: boolean
           description: Whether the customer consents to marketing; omit to keep an
             imported consent.
@@ -16712,7 +16712,7 @@ components:
       type: object
       description: An imported account that can be claimed.
       properties:
-        advertising:
+        marketing:
           type: boolean
           description: Whether marketing consent was imported with the account.
         email:
@@ -16722,7 +16722,7 @@ components:
           type: string
           description: The imported name.
       required:
-      - advertising
+      - marketing
       - email
       - name
     AccountToLink:
@@ -16873,7 +16873,7 @@ components:
       - countries
       - optionalPostalCode
       - withoutPostalCode
-    AdvertisingChoice:
+    MarketingChoice:
       type: object
       description: An entry in a customer's marketing consent history.
       properties:
@@ -16898,7 +16898,7 @@ components:
       - agreed
       - decidedAt
       - source
-    AdvertisingWish:
+    MarketingConsentChange:
       type: object
       description: A marketing consent update.
       properties:
@@ -18100,7 +18100,7 @@ components:
           description: "The alcohol by volume, in percent."
         advertised:
           type: boolean
-          description: Whether the product is being advertised; false while advertising
+          description: Whether the product is being advertised; false while marketing
             is suspended.
         allergens:
           type:
@@ -19295,11 +19295,11 @@ components:
       type: object
       description: The merchant's records about a customer.
       properties:
-        advertising:
+        marketing:
           type: array
           description: "The marketing consent history, newest first."
           items:
-            $ref: "#/components/schemas/AdvertisingChoice"
+            $ref: "#/components/schemas/MarketingChoice"
         block:
           $ref: "#/components/schemas/AccountBlock"
           description: "The account block, if any."
@@ -19319,7 +19319,7 @@ components:
           type: string
           description: "The staff note, if any."
       required:
-      - advertising
+      - marketing
       - groups
     CustomerRemark:
       type: object
@@ -21227,7 +21227,7 @@ components:
       type: object
       description: A request to create an account without a password.
       properties:
-        advertising:
+        marketing:
           type: boolean
           description: Whether the customer opted in to marketing emails.
         email:
@@ -26835,7 +26835,7 @@ components:
           description: "The alcohol by volume, in percent."
         advertised:
           type: boolean
-          description: Whether the product is being advertised; false while advertising
+          description: Whether the product is being advertised; false while marketing
             is suspended.
         allergens:
           type:
@@ -27415,7 +27415,7 @@ components:
         adult:
           type: boolean
           description: Whether the user has passed age verification.
-        advertisingConsentAt:
+        marketingConsentAt:
           type: string
           format: date-time
           description: When the user consented to marketing; absent without consent.
@@ -27555,7 +27555,7 @@ components:
       type: object
       description: A request to create an account from a provider login.
       properties:
-        advertising:
+        marketing:
           type: boolean
           description: Whether the user opted in to marketing emails.
         email:
@@ -29496,7 +29496,7 @@ components:
       type: object
       description: A request to create an account.
       properties:
-        advertising:
+        marketing:
           type: boolean
           description: Whether the user opted in to marketing emails.
         email:
@@ -32297,7 +32297,7 @@ x-tagGroups:
   - Member
   - SecondFactor
   - Identification
-  - Advertising
+  - Marketing
 - name: Inventory
   tags:
   - Stock

@@ -18,9 +18,9 @@ export interface paths {
     "/api/addresses/{id}": {
         delete: operations["addressForget"];
     };
-    "/api/advertising/unsubscribe": {
-        get: operations["advertisingAskToEndAdvertising"];
-        post: operations["advertisingEndAdvertising"];
+    "/api/marketing/unsubscribe": {
+        get: operations["marketingAskToEndMarketing"];
+        post: operations["marketingEndMarketing"];
     };
     "/api/allocations": {
         get: operations["allocationList"];
@@ -924,8 +924,8 @@ export interface paths {
         delete: operations["memberLeave"];
         patch: operations["memberUpdate"];
     };
-    "/api/users/me/advertising": {
-        put: operations["advertisingDecideOnAdvertising"];
+    "/api/users/me/marketing": {
+        put: operations["marketingDecideOnMarketing"];
     };
     "/api/users/me/confirmations": {
         post: operations["memberSendLinkAgain"];
@@ -977,7 +977,7 @@ export interface paths {
         get: operations["memberOne"];
         delete: operations["customerRecordDeleteUnclaimed"];
     };
-    "/api/users/{id}/advertising-consent": {
+    "/api/users/{id}/marketing-consent": {
         delete: operations["customerRecordWithdrawConsent"];
     };
     "/api/users/{id}/block": {
@@ -1104,14 +1104,14 @@ export interface components {
             reason: string;
         };
         AccountClaim: {
-            advertising?: boolean;
+            marketing?: boolean;
             locale?: "ko" | "en" | "fr";
             name: string;
             password: string;
             token: string;
         };
         AccountToClaim: {
-            advertising: boolean;
+            marketing: boolean;
             email: string;
             name: string;
         };
@@ -1153,12 +1153,12 @@ export interface components {
             searchIn?: string;
             withoutPostalCode: string[];
         };
-        AdvertisingChoice: {
+        MarketingChoice: {
             agreed: boolean;
             decidedAt: string;
             source: "SIGN_UP" | "ACCOUNT" | "LINK" | "STAFF" | "IMPORT" | "AGE_CHECK";
         };
-        AdvertisingWish: {
+        MarketingConsentChange: {
             agreed: boolean;
         };
         AgeForm: {
@@ -1688,7 +1688,7 @@ export interface components {
             note: string;
         };
         CustomerRecord: {
-            advertising: components["schemas"]["AdvertisingChoice"][];
+            marketing: components["schemas"]["MarketingChoice"][];
             block?: components["schemas"]["AccountBlock"];
             consentStatement?: components["schemas"]["ConsentStatement"];
             groups: string[];
@@ -2137,7 +2137,7 @@ export interface components {
             name: string;
         };
         GuestSignUp: {
-            advertising?: boolean;
+            marketing?: boolean;
             email: string;
             locale: "ko" | "en" | "fr";
             name: string;
@@ -3497,7 +3497,7 @@ export interface components {
         };
         Profile: {
             adult: boolean;
-            advertisingConsentAt?: string;
+            marketingConsentAt?: string;
             createdAt: string;
             email: string;
             emailConfirmed: boolean;
@@ -3529,7 +3529,7 @@ export interface components {
             url: string;
         };
         ProviderSignUp: {
-            advertising?: boolean;
+            marketing?: boolean;
             email: string;
             locale: "ko" | "en" | "fr";
             name: string;
@@ -3971,7 +3971,7 @@ export interface components {
             withdrawn: number;
         };
         SignUp: {
-            advertising?: boolean;
+            marketing?: boolean;
             email: string;
             locale?: "ko" | "en" | "fr";
             name: string;
@@ -4571,7 +4571,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    advertisingAskToEndAdvertising: {
+    marketingAskToEndMarketing: {
         parameters: {
             query?: {
                 token?: string | null;
@@ -4583,7 +4583,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    advertisingEndAdvertising: {
+    marketingEndMarketing: {
         parameters: {
             query?: {
                 token?: string | null;
@@ -10206,10 +10206,10 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    advertisingDecideOnAdvertising: {
+    marketingDecideOnMarketing: {
         requestBody: {
             content: {
-                "application/json": components["schemas"]["AdvertisingWish"];
+                "application/json": components["schemas"]["MarketingConsentChange"];
             };
         };
         responses: {

@@ -9,7 +9,7 @@ Object.assign(messages.problems, later.problems);
 export const {
   account: accountTexts,
   adultCheck: adultCheckTexts,
-  advertising: advertisingTexts,
+  marketing: marketingTexts,
   aftermath: aftermathTexts,
   ballot: ballotTexts,
   delivery,

@@ -4,7 +4,7 @@ import { member } from "../common/member";
 
 /** What the customer has entered in a checkout. It never contains a password. */
 type Draft = Partial<{
-  buyer: { name: string; email: string; advertising: boolean };
+  buyer: { name: string; email: string; marketing: boolean };
   fulfilment: Fulfilment;
   billingAddress: BillingAddress;
   method: PaymentMethod;

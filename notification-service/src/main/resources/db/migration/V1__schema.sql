@@ -16,13 +16,13 @@ create table customer (
     unclaimed              boolean not null default false,
     -- The customer signed up with this address and has not confirmed it, so it may be a stranger's.
     unconfirmed            boolean not null default false,
-    -- Since when the customer consents to advertising. It is null if they do not.
-    advertising_consent_at timestamptz,
+    -- Since when the customer consents to marketing. It is null if they do not.
+    marketing_consent_at timestamptz,
     unsubscribe_token      text,
     -- When the customer is next reminded of that consent.
     consent_renewal_at     timestamptz,
     -- It is false for a customer who has never decided.
-    refuses_advertising    boolean not null default false,
+    refuses_marketing    boolean not null default false,
     -- Whether the age check has found a minor, who gets no mail that offers wine.
     minor                  boolean not null default false,
     constraint customer_pk primary key (id),
@@ -290,7 +290,7 @@ create table expected_rush (
 
 -- Module announcement
 
--- What the merchant tells customers who have agreed to advertising. Its mails are rows of mail with
+-- What the merchant tells customers who have agreed to marketing. Its mails are rows of mail with
 -- the cause '<id>/announcement'.
 create table announcement (
     id            uuid        not null,

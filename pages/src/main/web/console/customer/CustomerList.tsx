@@ -90,7 +90,7 @@ export function CustomerList({ groups }: { groups: Loaded<CustomerGroup[]> }) {
           },
           { title: words.groups, cell: ({ account }) => namesOf(account.groups) },
           {
-            title: words.advertising,
+            title: words.marketing,
             cell: ({ account }) =>
               account.consenting && <span class="badge success">{words.agreed}</span>,
           },

@@ -33,7 +33,7 @@ export function CustomerRecord({ of: member, loaded }: RecordProps) {
   const record = loaded.data;
   const statement = record?.consentStatement;
   const list = text.customerList;
-  const consentAt = member.advertisingConsentAt;
+  const consentAt = member.marketingConsentAt;
 
   return (
     <Section title={words.title} span={4}>
@@ -47,7 +47,7 @@ export function CustomerRecord({ of: member, loaded }: RecordProps) {
         {spending && <Fact name={list.orders}>{number(spending.orders)}</Fact>}
         {spending?.lastOrderAt && <Fact name={list.lastOrder}>{date(spending.lastOrderAt)}</Fact>}
         {record?.importedAt && <Fact name={words.imported}>{date(record.importedAt)}</Fact>}
-        <Fact name={list.advertising}>
+        <Fact name={list.marketing}>
           {consentAt ? words.since({ day: date(consentAt) }) : words.noConsent}
         </Fact>
       </dl>
@@ -62,11 +62,11 @@ export function CustomerRecord({ of: member, loaded }: RecordProps) {
             </p>
           )}
           {record.note && <p class="customer-note">{record.note}</p>}
-          {record.advertising.length > 0 && (
+          {record.marketing.length > 0 && (
             <details>
               <summary>{words.history}</summary>
               <ul>
-                {record.advertising.map(({ agreed, decidedAt, source }) => (
+                {record.marketing.map(({ agreed, decidedAt, source }) => (
                   <li>
                     {date(decidedAt)}
                     {text.colon} {agreed ? words.given : words.withdrawn} ({words.sources[source]})
@@ -116,7 +116,7 @@ export function CustomerActions({ of: member, loaded, reload }: Props & RecordPr
         {mayCall("POST /api/customer-groups/{id}/members") && (
           <GroupsOf of={member} reload={changed} />
         )}
-        {member.advertisingConsentAt && (
+        {member.marketingConsentAt && (
           <ConfirmButton
             label={words.withdraw}
             title={words.withdrawTitle({ name: member.name })}
@@ -124,7 +124,7 @@ export function CustomerActions({ of: member, loaded, reload }: Props & RecordPr
             action={() =>
               call(
                 "DELETE",
-                apiPath("/api/users/{id}/advertising-consent", { id: member.id }),
+                apiPath("/api/users/{id}/marketing-consent", { id: member.id }),
               ).then(changed)
             }
           >

@@ -8,8 +8,8 @@ import { useQuery } from "../../common/router";
 import { call, Refused, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { messages } from "../../messages";
-import { accountTexts, advertisingTexts as text, loginTexts } from "../../messages/later";
-import { AdvertisingConsent } from "./Advertising";
+import { accountTexts, marketingTexts as text, loginTexts } from "../../messages/later";
+import { MarketingConsent } from "./Marketing";
 import { OneThing } from "./LinkPages";
 import { NewPassword } from "./NewPassword";
 import { TurnNotice, useTurn } from "./useTurn";
@@ -55,9 +55,9 @@ function Claim({ token }: { token: string }) {
   }, [token]);
 
   const claim = (event: SubmitEvent, email: string) => {
-    const { name = "", password = "", advertising } = fieldsOf(event);
+    const { name = "", password = "", marketing } = fieldsOf(event);
     void run(async () => {
-      const body = { token, name, password, locale, advertising: !!advertising };
+      const body = { token, name, password, locale, marketing: !!marketing };
       await onceInTurn(() => call("PUT", CLAIMS, { body }));
       await logIn({ email, password }, null);
     });
@@ -80,7 +80,7 @@ function Claim({ token }: { token: string }) {
             required
           />
           <NewPassword />
-          <AdvertisingConsent isGiven={account.advertising} />
+          <MarketingConsent isGiven={account.marketing} />
           <p class="soft">
             {accountTexts.join.terms} <a href="/terms">{messages.legal.terms}</a>{" "}
             <a href="/privacy">{messages.legal.privacy}</a>

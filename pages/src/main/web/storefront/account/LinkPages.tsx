@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import {
   accountTexts,
-  advertisingTexts,
+  marketingTexts,
   loginTexts,
   orderTexts,
   providerTexts,
@@ -80,9 +80,9 @@ export const ForgotPage = () => (
 
 export const UnsubscribePage = () => (
   <OneThing
-    {...advertisingTexts.unsubscribe}
-    next={{ href: "/", label: advertisingTexts.toShop }}
-    action={(token) => call("POST", apiPath("/api/advertising/unsubscribe", { token }))}
+    {...marketingTexts.unsubscribe}
+    next={{ href: "/", label: marketingTexts.toShop }}
+    action={(token) => call("POST", apiPath("/api/marketing/unsubscribe", { token }))}
   />
 );
 

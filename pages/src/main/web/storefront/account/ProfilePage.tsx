@@ -16,7 +16,7 @@ import { saveFile } from "../../common/saveFile";
 import { ResendLink } from "../../common/ResendLink";
 import { Unloaded } from "../Unloaded";
 import { AccountPage } from "./AccountPage";
-import { Advertising } from "./Advertising";
+import { Marketing } from "./Marketing";
 import { CurrentPassword } from "../../common/CurrentPassword";
 import { LogOutButton } from "../../common/LogOutButton";
 import { Logins } from "./Logins";
@@ -97,7 +97,7 @@ export function ProfilePage() {
         ) : (
           <SetPassword title={text.email} state={member.email} email={member.email} />
         )}
-        <Advertising of={member} reload={loaded.reload} />
+        <Marketing of={member} reload={loaded.reload} />
       </Group>
       <Group title={text.groups.security}>
         {hasPassword ? (

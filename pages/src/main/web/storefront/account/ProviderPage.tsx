@@ -11,7 +11,7 @@ import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { AdvertisingConsent } from "./Advertising";
+import { MarketingConsent } from "./Marketing";
 import { SignUpFailure, signUpOrClaim } from "./ClaimPage";
 import { THEN } from "./Providers";
 import { TurnNotice, useTurn } from "./useTurn";
@@ -65,8 +65,8 @@ function FirstTime({ login }: { login: Login }) {
   const { isBusy, problem, run } = useAction();
   const { onceInTurn } = useTurn();
   const submit = (event: SubmitEvent) => {
-    const { name = "", email = "", password = "", advertising } = fieldsOf(event);
-    const body = { name, email, locale, advertising: !!advertising };
+    const { name = "", email = "", password = "", marketing } = fieldsOf(event);
+    const body = { name, email, locale, marketing: !!marketing };
     const link = () => call("POST", "/api/session/link", { body: { email, password } });
     const signUp = () => call("POST", "/api/session/sign-up", { body });
     void run(async () => {
@@ -100,7 +100,7 @@ function FirstTime({ login }: { login: Login }) {
           defaultValue={login.email}
           required
         />
-        {!isLinking && <AdvertisingConsent />}
+        {!isLinking && <MarketingConsent />}
         {isLinking ? (
           <Field
             name="password"

@@ -5,7 +5,7 @@ import { Field, type Fields } from "../../common/Field";
 import { locale } from "../../common/language";
 import { freshKey } from "../../common/idempotencyKey";
 import { call, type Problem } from "../../common/session";
-import { AdvertisingConsent } from "./Advertising";
+import { MarketingConsent } from "./Marketing";
 import { signUpOrClaim } from "./ClaimPage";
 import { NewPassword } from "./NewPassword";
 import { withProofOfWork } from "./proofOfWork";
@@ -23,8 +23,8 @@ function send(body: Api["SignUp"]) {
 
 /** Creates an account from the values of [SignUpFields], and returns what logs it in. */
 export async function signUp(fields: Fields, { inTurn }: ReturnType<typeof useTurn>) {
-  const { name = "", email = "", password = "", advertising } = fields;
-  const body = { name, email, password, locale, advertising: !!advertising };
+  const { name = "", email = "", password = "", marketing } = fields;
+  const body = { name, email, password, locale, marketing: !!marketing };
   await signUpOrClaim(email, () =>
     withProofOfWork((proof) => inTurn(() => send({ ...body, ...(proof && { proof }) }))),
   );
@@ -33,8 +33,8 @@ export async function signUp(fields: Fields, { inTurn }: ReturnType<typeof useTu
 
 /** Creates an account without a password from the values of [SignUpFields], and logs it in. */
 export function signUpAsGuest(fields: Fields, { onceInTurn }: ReturnType<typeof useTurn>) {
-  const { name = "", email = "", advertising } = fields;
-  const body = { name, email, locale, advertising: !!advertising };
+  const { name = "", email = "", marketing } = fields;
+  const body = { name, email, locale, marketing: !!marketing };
   return withProofOfWork((proof) =>
     onceInTurn(() =>
       call("POST", "/api/session/guest", { body: { ...body, ...(proof && { proof }) } }),
@@ -44,7 +44,7 @@ export function signUpAsGuest(fields: Fields, { onceInTurn }: ReturnType<typeof 
 
 type Props = {
   problem: Problem | undefined;
-  typed?: { name: string; email: string; advertising: boolean };
+  typed?: { name: string; email: string; marketing: boolean };
   allowsGuest?: boolean;
 };
 
@@ -71,7 +71,7 @@ export const SignUpFields = ({ problem, typed, allowsGuest }: Props) => (
       label={allowsGuest ? text.optionalPassword : loginTexts.password}
       required={!allowsGuest}
     />
-    <AdvertisingConsent isGiven={!!typed?.advertising} />
+    <MarketingConsent isGiven={!!typed?.marketing} />
     <p class="soft">
       {text.terms} <a href="/terms">{messages.legal.terms}</a>{" "}
       <a href="/privacy">{messages.legal.privacy}</a>

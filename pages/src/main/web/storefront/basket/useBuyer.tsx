@@ -27,7 +27,7 @@ export function useBuyer(problem: Problem | undefined) {
   const turn = useTurn();
   const form = useRef<HTMLFormElement>(null);
   const hasSession = useRef(false);
-  const [typed = { name: "", email: "", advertising: false }, setTyped] = useDraft("buyer");
+  const [typed = { name: "", email: "", marketing: false }, setTyped] = useDraft("buyer");
   const [isLoggingIn, setLoggingIn] = useState(false);
   // A default that changes during typing can move the cursor of an email field.
   const initial = useMemo(() => typed, [isLoggingIn]);
@@ -46,8 +46,8 @@ export function useBuyer(problem: Problem | undefined) {
       ref={form}
       onSubmit={(event) => event.preventDefault()}
       onInput={() => {
-        const { name = "", email = "", advertising } = values();
-        setTyped({ name, email, advertising: !!advertising });
+        const { name = "", email = "", marketing } = values();
+        setTyped({ name, email, marketing: !!marketing });
       }}
     >
       <h2>{text.details}</h2>

@@ -5,7 +5,7 @@ import { remember } from "../../common/member";
 import { isLoggedIn, refresh } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import { advertisingTexts as text } from "../../messages/later";
+import { marketingTexts as text } from "../../messages/later";
 
 /**
  * Tells a member that a tier of the release is for a group of theirs. The merchant may have changed

@@ -40,10 +40,10 @@ create table member (
     -- True if the account began with a guest checkout, or was claimed by a login link.
     began_as_guest         boolean     not null default false,
 
-    -- The latest decision about advertising.
-    advertising_agreed     boolean,
-    advertising_decided_at timestamptz,
-    advertising_source     text,
+    -- The latest decision about marketing.
+    marketing_agreed     boolean,
+    marketing_decided_at timestamptz,
+    marketing_source     text,
     unsubscribe_token      text,
 
     -- The merchant's statement, if a consent was imported without its date.
@@ -64,8 +64,8 @@ create table member (
     constraint member_role_is_known check (role in ('CUSTOMER', 'CELLAR', 'SUPPORT', 'ACCOUNTING', 'ADMIN')),
     constraint member_confirmation_is_whole check (
         email_confirmed = (confirmed_mailbox is not null) and email_confirmed = (confirmed_at is not null)),
-    constraint member_advertising_decision_is_whole check (
-        num_nulls(advertising_agreed, advertising_decided_at, advertising_source, unsubscribe_token) in (0, 4)),
+    constraint member_marketing_decision_is_whole check (
+        num_nulls(marketing_agreed, marketing_decided_at, marketing_source, unsubscribe_token) in (0, 4)),
     constraint member_consent_statement_is_whole check (
         num_nulls(consent_given_where, consent_given_until, consent_stated_by, consent_stated_at) in (0, 4)),
     constraint member_block_is_whole check (num_nulls(blocked_at, blocked_by, block_reason) in (0, 3))
@@ -120,7 +120,7 @@ create index member_search on member
     with (gin_pending_list_limit = 128);
 create index member_name on member (lower(name), id);
 create index member_unclaimed on member (id) where unclaimed;
-create index member_advertising_agreed on member (id) where advertising_agreed;
+create index member_marketing_agreed on member (id) where marketing_agreed;
 
 -- Module email
 
@@ -151,7 +151,7 @@ create table mailbox_quota (
 -- Module consent
 
 -- All decisions, so that the shop can show that it had a consent when it sent a mail.
-create table advertising_decision (
+create table marketing_decision (
     id          uuid primary key,
     number      bigint      generated always as identity,
     customer_id uuid        not null references member (id) on delete cascade,
@@ -160,7 +160,7 @@ create table advertising_decision (
     source      text        not null
 );
 
-create index advertising_decision_customer_id on advertising_decision (customer_id);
+create index marketing_decision_customer_id on marketing_decision (customer_id);
 
 -- Module grade
 

@@ -161,7 +161,7 @@ class HeadersIT {
 
     @ParameterizedTest
     @CsvSource({
-        "/api/advertising/unsubscribe, https://mail.example",
+        "/api/marketing/unsubscribe, https://mail.example",
         "/api/restock-subscriptions/unsubscribe, null"
     })
     void a_mail_program_unsubscribes_from_any_origin(String path, String origin) {

@@ -84,7 +84,7 @@ class RoutesIT {
         "GET,    /api/allocations/me,                     order-service",
         "GET,    /api/today,                              order-service",
         "GET,    /api/customer-groups,                    user-service",
-        "POST,   /api/advertising/unsubscribe,            user-service",
+        "POST,   /api/marketing/unsubscribe,            user-service",
         "GET,    /api/customers,                          order-service",
         "POST,   /api/customers/1/orders,                 order-service",
         "GET,    /api/customers/1/claims,                 coupon-service",

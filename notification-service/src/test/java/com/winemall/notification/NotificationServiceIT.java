@@ -54,7 +54,7 @@ import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
@@ -795,19 +795,19 @@ class NotificationServiceIT {
 
     @Test
     void a_consent_and_its_withdrawal_are_each_confirmed_once() {
-        var given = new AdvertisingDecision(true, TestClock.now(), false, "token-of-jane");
+        var given = new MarketingDecision(true, TestClock.now(), false, "token-of-jane");
         USERS.send(changed(1, false, given));
         USERS.send(changed(2, false, given));
 
         assertThat(awaitMail().text())
                 .contains("You have agreed to receive marketing emails from Test Cellar")
-                .contains("/api/advertising/unsubscribe?token=token-of-jane");
+                .contains("/api/marketing/unsubscribe?token=token-of-jane");
 
         USERS.send(
                 changed(
                         3,
                         false,
-                        new AdvertisingDecision(false, TestClock.now(), false, "token-of-jane")));
+                        new MarketingDecision(false, TestClock.now(), false, "token-of-jane")));
 
         sending.await().until(() -> SES.mailsTo(address).size() == 2);
         assertThat(mailsOfCustomer()).containsExactly("CONSENT_GIVEN", "CONSENT_WITHDRAWN");
@@ -827,7 +827,7 @@ class NotificationServiceIT {
                 changed(
                         1,
                         true,
-                        new AdvertisingDecision(true, consentAt.toInstant(), true, "imported")));
+                        new MarketingDecision(true, consentAt.toInstant(), true, "imported")));
         awaitVersion(1);
         renewals.writeDueMails();
         assertThat(mailsOfCustomer()).isEmpty();
@@ -839,7 +839,7 @@ class NotificationServiceIT {
                 .contains(
                         consentAt.format(
                                 DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH)),
-                        "/api/advertising/unsubscribe?token=imported")
+                        "/api/marketing/unsubscribe?token=imported")
                 .contains("/claim?customer=" + customer);
         assertThat(mailsOfCustomer()).containsExactly("CONSENT_RENEWAL");
     }
@@ -873,7 +873,7 @@ class NotificationServiceIT {
                         .isEqualTo("WITHDRAWN"));
     }
 
-    private CustomerChanged changed(long version, boolean unclaimed, AdvertisingDecision decision) {
+    private CustomerChanged changed(long version, boolean unclaimed, MarketingDecision decision) {
         var groups = List.of(new CustomerGroupId(order.value()));
         return new CustomerChanged(
                 customer,

@@ -340,7 +340,7 @@ class TellingCustomersIT {
                 .containsOnly(1);
         assertThat(mail(agreed, 1).body().at("/Content/Simple/Headers").toString())
                 .contains(
-                        "/api/advertising/unsubscribe?token=" + agreed,
+                        "/api/marketing/unsubscribe?token=" + agreed,
                         "List-Unsubscribe=One-Click");
         assertThat(kindsTo(didNotAgree)).isEmpty();
         assertThat(kindsTo(outsider)).isEmpty();
@@ -563,7 +563,7 @@ class TellingCustomersIT {
         return jdbc.sql(
                         """
                         insert into customer (id, version, email, name, locale, has_left, groups,
-                                              advertising_consent_at, unsubscribe_token)
+                                              marketing_consent_at, unsubscribe_token)
                         select id, 1, id || '@example.com', 'Jane', 'en', false, array[:group::uuid],
                                case when :agreed then now() end, case when :agreed then id end
                         from (select gen_random_uuid() as id from generate_series(1, :count)) as made

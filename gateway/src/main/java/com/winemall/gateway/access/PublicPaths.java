@@ -53,7 +53,7 @@ public final class PublicPaths {
                     "/api/ses/notifications");
 
     private static final List<PathPattern> UNSUBSCRIBE_LINKS =
-            patterns("/api/advertising/unsubscribe", "/api/restock-subscriptions/unsubscribe");
+            patterns("/api/marketing/unsubscribe", "/api/restock-subscriptions/unsubscribe");
 
     private PublicPaths() {}
 

@@ -116,7 +116,7 @@ class Routes {
                 "/api/auth/password-resets");
         add(USER_SERVICE, CREDENTIALS, "/api/auth/**");
         add(USER_SERVICE, CREDENTIALS, SESSION + "/**");
-        add(USER_SERVICE, ORDINARY, "/api/login-providers", "/api/advertising/unsubscribe");
+        add(USER_SERVICE, ORDINARY, "/api/login-providers", "/api/marketing/unsubscribe");
         add(USER_SERVICE, EXPORT, "/api/users/imports/**", "/api/customer-groups/*/claim-links");
         add(USER_SERVICE, ORDINARY, "/api/keys/**");
         add(USER_SERVICE, OPERATIONS, "/api/customer-groups/**");

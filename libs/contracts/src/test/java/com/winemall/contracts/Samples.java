@@ -92,7 +92,7 @@ import com.winemall.contracts.reply.StockReply.StockTaken;
 import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
@@ -1196,7 +1196,7 @@ final class Samples {
                         List.of(new CustomerGroupId(id(90))),
                         true,
                         false,
-                        new AdvertisingDecision(true, AT, true, "unsubscribeToken"));
+                        new MarketingDecision(true, AT, true, "unsubscribeToken"));
         add(
                 Topics.USER_EVENTS,
                 new CustomerRegistered(

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Finds the customers who get an announcement: those of its group who have agreed to advertising.
+/// Finds the customers who get an announcement: those of its group who have agreed to marketing.
 /// `MailClaimRepository` checks the consent again when each email is sent.
 ///
 /// A group is given by its id. Null stands for all customers.
@@ -19,7 +19,7 @@ class AudienceRepository {
 
     private static final String MAY_GET_IT =
             """
-            advertising_consent_at is not null
+            marketing_consent_at is not null
             and not exists (select from mail_suppression
                             where address = lower(email) and lifted_at is null)
             """;

@@ -1,4 +1,4 @@
-/// Announcements: the merchant's advertising for a release, an allocation or some wines, sent to
+/// Announcements: the merchant's marketing for a release, an allocation or some wines, sent to
 /// the customers who have agreed to it (ADR 67).
 @ApplicationModule(allowedDependencies = {"content", "lookup", "mail", "template"})
 @NullMarked

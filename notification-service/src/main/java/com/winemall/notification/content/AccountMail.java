@@ -3,7 +3,7 @@ package com.winemall.notification.content;
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
 
-/// Mails about a member's account, and about their consent to advertising.
+/// Mails about a member's account, and about their consent to marketing.
 public sealed interface AccountMail extends MailContent {
 
     /// @param token the token of the link that confirms the address
@@ -45,10 +45,10 @@ public sealed interface AccountMail extends MailContent {
     /// @param orderId the order that was large enough
     record BecameVip(OrderId orderId) implements AccountMail {}
 
-    /// Confirms that the customer has agreed to advertising.
+    /// Confirms that the customer has agreed to marketing.
     record ConsentGiven(Instant decidedAt) implements AccountMail, NeedsConsent {}
 
-    /// Confirms that the customer gets no more advertising.
+    /// Confirms that the customer gets no more marketing.
     record ConsentWithdrawn(Instant decidedAt) implements AccountMail {}
 
     /// Reminds the customer of a consent that they gave two years ago or earlier.

@@ -79,7 +79,7 @@ public enum MailKind {
     /// left to instances of the newer version that wrote them.
     public static final List<String> NAMES = Arrays.stream(values()).map(MailKind::name).toList();
 
-    /// The kinds that are sent only to customers who consent to advertising.
+    /// The kinds that are sent only to customers who consent to marketing.
     public static final List<String> NEEDING_CONSENT =
             Arrays.stream(values())
                     .filter(kind ->

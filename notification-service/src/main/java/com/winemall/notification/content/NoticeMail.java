@@ -50,7 +50,7 @@ public sealed interface NoticeMail extends MailContent {
         }
     }
 
-    /// The merchant's advertising. It goes only to customers who have agreed to it.
+    /// The merchant's marketing. It goes only to customers who have agreed to it.
     ///
     /// @param sale the announced sale, or null for catalogue products
     /// @param story the sale's description, if any

@@ -18,7 +18,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Reminds customers of their consent to advertising every two years, as article 62-3 of the decree
+/// Reminds customers of their consent to marketing every two years, as article 62-3 of the decree
 /// to Korea's Network Act demands. The consent stands unless the customer withdraws it.
 @Component
 public class ConsentRenewalJob {
@@ -61,7 +61,7 @@ public class ConsentRenewalJob {
         var due =
                 jdbc.sql(
                                 """
-                                select id, advertising_consent_at, consent_renewal_at from customer
+                                select id, marketing_consent_at, consent_renewal_at from customer
                                 where consent_renewal_at <= :now
                                 order by consent_renewal_at limit :max for update skip locked
                                 """)
@@ -80,7 +80,7 @@ public class ConsentRenewalJob {
                         where customer.id = renewed.id
                         """)
                 .param("ids", texts(due, Due::id))
-                .param("nexts", texts(due, it -> next(it.advertisingConsentAt(), now)))
+                .param("nexts", texts(due, it -> next(it.marketingConsentAt(), now)))
                 .update();
     }
 
@@ -90,8 +90,8 @@ public class ConsentRenewalJob {
                 due.id() + "/consent/" + due.consentRenewalAt(),
                 null,
                 new Addressee.Customer(new CustomerId(due.id())),
-                new AccountMail.ConsentRenewal(due.advertisingConsentAt()));
+                new AccountMail.ConsentRenewal(due.marketingConsentAt()));
     }
 
-    record Due(UUID id, Instant advertisingConsentAt, Instant consentRenewalAt) {}
+    record Due(UUID id, Instant marketingConsentAt, Instant consentRenewalAt) {}
 }

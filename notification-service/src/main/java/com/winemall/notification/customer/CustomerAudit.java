@@ -19,7 +19,7 @@ class CustomerAudit {
                            'ACCOUNT',
                            'PROFILE ' || left(encode(sha256(convert_to(concat_ws(
                                ' ', email, name, lower(locale), groups, unconfirmed,
-                               advertising_consent_at is not null), 'UTF8')), 'hex'), 16),
+                               marketing_consent_at is not null), 'UTF8')), 'hex'), 16),
                            (select kind from mail
                             where cause = customer.id::text and kind = 'BECAME_VIP' limit 1)], null)
                        end as items

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Keeps the read model of customers, confirms their decisions about advertising and an erasure by
+/// Keeps the read model of customers, confirms their decisions about marketing and an erasure by
 /// staff, and writes a mail to new VIPs.
 @Component
 class CustomerEventListener extends BatchListener<UserEvent> {
@@ -142,7 +142,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     /// Every later event about the customer repeats their decision. The cause makes sure that it is
     /// confirmed once, and an old decision is left out because its mail may have been deleted.
     private Stream<Mail> confirmation(CustomerId id, Membership membership, Instant eventAt) {
-        var decision = membership.advertising();
+        var decision = membership.marketing();
         if (decision == null
                 || decision.imported()
                 || !retention.keepsMailsOf(decision.at())

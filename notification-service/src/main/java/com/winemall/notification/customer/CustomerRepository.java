@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.MarketingDecision;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.HashSet;
@@ -42,8 +42,8 @@ class CustomerRepository {
         jdbc.sql(
                         """
                         insert into customer (id, version, email, name, locale, has_left, groups,
-                                              unclaimed, unconfirmed, advertising_consent_at,
-                                              unsubscribe_token, consent_renewal_at, refuses_advertising,
+                                              unclaimed, unconfirmed, marketing_consent_at,
+                                              unsubscribe_token, consent_renewal_at, refuses_marketing,
                                               minor)
                         select id, version, email, name, locale, has_left, groups::uuid[],
                                unclaimed, unconfirmed, consent_at, token, renewal_at, refuses, minor
@@ -64,12 +64,12 @@ class CustomerRepository {
                             groups = excluded.groups,
                             unclaimed = excluded.unclaimed,
                             unconfirmed = excluded.unconfirmed,
-                            advertising_consent_at = excluded.advertising_consent_at,
+                            marketing_consent_at = excluded.marketing_consent_at,
                             unsubscribe_token = excluded.unsubscribe_token,
-                            refuses_advertising = excluded.refuses_advertising,
+                            refuses_marketing = excluded.refuses_marketing,
                             minor = excluded.minor,
                             consent_renewal_at = case
-                                when customer.advertising_consent_at = excluded.advertising_consent_at
+                                when customer.marketing_consent_at = excluded.marketing_consent_at
                                 then customer.consent_renewal_at
                                 else excluded.consent_renewal_at end
                         where customer.version < excluded.version
@@ -88,10 +88,10 @@ class CustomerRepository {
                 .param(
                         "unconfirmed",
                         booleans(customers, customer -> customer.membership().unconfirmed()))
-                .param("consents", ofConsent(customers, AdvertisingDecision::at))
-                .param("refusals", booleans(customers, StoredCustomer::refusesAdvertising))
+                .param("consents", ofConsent(customers, MarketingDecision::at))
+                .param("refusals", booleans(customers, StoredCustomer::refusesMarketing))
                 .param("minors", booleans(customers, StoredCustomer::isMinor))
-                .param("tokens", ofConsent(customers, AdvertisingDecision::unsubscribeToken))
+                .param("tokens", ofConsent(customers, MarketingDecision::unsubscribeToken))
                 .param(
                         "renewals",
                         ofConsent(customers, consent -> ConsentRenewalJob.next(consent.at(), now)))
@@ -109,7 +109,7 @@ class CustomerRepository {
     }
 
     private static @Nullable String[] ofConsent(
-            Collection<StoredCustomer> customers, Function<AdvertisingDecision, Object> column) {
+            Collection<StoredCustomer> customers, Function<MarketingDecision, Object> column) {
         return texts(
                 customers,
                 customer -> Optional.ofNullable(customer.consent()).map(column).orElse(null));

@@ -1,7 +1,7 @@
 package com.winemall.notification.customer;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
@@ -56,14 +56,14 @@ record StoredCustomer(
         return email == null;
     }
 
-    /// Returns the customer's consent to advertising, or null if they do not consent.
-    @Nullable AdvertisingDecision consent() {
-        var decision = membership.advertising();
+    /// Returns the customer's consent to marketing, or null if they do not consent.
+    @Nullable MarketingDecision consent() {
+        var decision = membership.marketing();
         return decision != null && decision.agreed() ? decision : null;
     }
 
-    boolean refusesAdvertising() {
-        return membership.advertising() != null && consent() == null;
+    boolean refusesMarketing() {
+        return membership.marketing() != null && consent() == null;
     }
 
     boolean isMinor() {

@@ -26,7 +26,7 @@ public class ReminderRepository {
 
     /// The customers who want to hear of a release. A restock notice counts only if the customer
     /// asked for it. One that followed from an order that was out of stock would make the reminder
-    /// advertising, which needs consent.
+    /// marketing, which needs consent.
     private static final String INTERESTED =
             """
             (select distinct on (customer_id) customer_id, since, grade, requested, openings, wine

@@ -126,7 +126,7 @@ public class RestockSubscriptionRepository {
     }
 
     /// Subscribes the customers, except those who are already subscribed, have opted out, refuse
-    /// advertising, or have left.
+    /// marketing, or have left.
     ///
     /// @param restocked the losses of products that have come back since; a mail is counted for
     ///   them
@@ -145,7 +145,7 @@ public class RestockSubscriptionRepository {
                             where not exists (select 1
                                               from customer c
                                               where c.id = loss.customer_id
-                                                and (c.has_left or c.refuses_advertising))
+                                                and (c.has_left or c.refuses_marketing))
                             group by product_id, customer_id
                             order by product_id, customer_id
                             on conflict (product_id, customer_id) do nothing
@@ -166,7 +166,7 @@ public class RestockSubscriptionRepository {
     /// Returns the next page of a product's subscribers and counts a mail for each. A subscription
     /// that reaches its last mail is deleted. Customers whose order was placed after the restock
     /// are left out, because they know that the wine is gone again. So are those who refuse
-    /// advertising, unless they have asked for the notice.
+    /// marketing, unless they have asked for the notice.
     ///
     /// @param after the last customer of the call before; null for the first call
     /// @return the customers to tell, by id; fewer than `max` if there are no more
@@ -182,7 +182,7 @@ public class RestockSubscriptionRepository {
                               and coalesce(ordered_at <= :at, true)
                               and (ordered_at is null
                                    or not exists (select from customer c
-                                                  where c.id = customer_id and c.refuses_advertising))
+                                                  where c.id = customer_id and c.refuses_marketing))
                               and (:after::uuid is null or customer_id > :after)
                             order by customer_id
                             limit :max

@@ -74,7 +74,7 @@ class MailClaimRepository implements RetentionPolicyProvider {
                                          where earlier.id = m.id and %1$s)
                         then 'WITHDRAWN'
                         when m.kind = any(:needingConsent::text[]) and c.id is not null
-                             and c.advertising_consent_at is null then 'WITHDRAWN'
+                             and c.marketing_consent_at is null then 'WITHDRAWN'
                         when c.minor and m.kind = any(:offers::text[]) then 'WITHDRAWN'
                         when s.id is not null then 'SUPPRESSED'
                         else 'SENDING'

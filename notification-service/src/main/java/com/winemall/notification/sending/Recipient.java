@@ -15,7 +15,7 @@ public record Recipient(
         @Nullable String unsubscribeToken,
         boolean unclaimed) {
 
-    /// A recipient who can log in, or has no account, and does not consent to advertising.
+    /// A recipient who can log in, or has no account, and does not consent to marketing.
     public Recipient(String address, @Nullable String name, Language language) {
         this(address, name, language, null, false);
     }

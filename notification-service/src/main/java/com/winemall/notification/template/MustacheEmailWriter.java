@@ -141,7 +141,7 @@ class MustacheEmailWriter implements EmailWriter, MailPreviewRenderer {
             return links.to(mail.customer(), reminder.wine().productId());
         }
         return content instanceof MailContent.NeedsConsent
-                ? links.fromAdvertising(mail.recipient())
+                ? links.fromMarketing(mail.recipient())
                 : null;
     }
 

@@ -33,7 +33,7 @@ public class UnsubscribeLinkService {
                     "winemall.mail.unsubscribe.secret", "these-links-are-for-the-local-mall-only");
 
     private static final String PATH = "/api/restock-subscriptions/unsubscribe?token=";
-    private static final String ADVERTISING_PATH = "/api/advertising/unsubscribe?token=";
+    private static final String MARKETING_PATH = "/api/marketing/unsubscribe?token=";
     private static final String ALGORITHM = "HmacSHA256";
 
     /// Part of the signed text, so that a signature made for another purpose is not valid here.
@@ -55,11 +55,11 @@ public class UnsubscribeLinkService {
         return URI.create(shop + PATH + token(customer, product));
     }
 
-    /// Returns the link that withdraws the recipient's consent to advertising, or null if there is
+    /// Returns the link that withdraws the recipient's consent to marketing, or null if there is
     /// no consent. It leads to user-service, which has issued its token.
-    public @Nullable URI fromAdvertising(Recipient recipient) {
+    public @Nullable URI fromMarketing(Recipient recipient) {
         var token = recipient.unsubscribeToken();
-        return token == null ? null : URI.create(shop + ADVERTISING_PATH + token);
+        return token == null ? null : URI.create(shop + MARKETING_PATH + token);
     }
 
     /// Returns the customer and the product of a token, or empty if the token is not valid.

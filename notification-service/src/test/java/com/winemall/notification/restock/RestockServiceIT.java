@@ -39,7 +39,7 @@ import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
 import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
-import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -213,10 +213,10 @@ class RestockServiceIT {
     }
 
     @Test
-    void a_customer_who_refuses_advertising_gets_only_a_notice_that_they_ask_for() {
+    void a_customer_who_refuses_marketing_gets_only_a_notice_that_they_ask_for() {
         register(jane, "en");
         tellOfARestock();
-        var refusal = new AdvertisingDecision(false, TestClock.now(), false, "token");
+        var refusal = new MarketingDecision(false, TestClock.now(), false, "token");
         USERS.send(
                 new UserEvent.CustomerChanged(
                         jane,

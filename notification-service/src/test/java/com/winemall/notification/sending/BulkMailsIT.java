@@ -105,7 +105,7 @@ class BulkMailsIT {
     void a_customer_who_unsubscribes_while_the_announcement_waits_does_not_get_it() {
         var customers = announceTo(2);
         database.jdbc
-                .sql("update customer set advertising_consent_at = null where id = ?")
+                .sql("update customer set marketing_consent_at = null where id = ?")
                 .param(customers.getFirst().value())
                 .update();
 
@@ -224,7 +224,7 @@ class BulkMailsIT {
                         .sql(
                                 """
                                 insert into customer (id, version, email, name, locale, has_left,
-                                                      advertising_consent_at, unsubscribe_token)
+                                                      marketing_consent_at, unsubscribe_token)
                                 select gen_random_uuid(), 1, n || '@example.com', 'Jane', 'en', false, now(), n
                                 from generate_series(1, :count) as n
                                 returning id

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AnnouncementMailsTest {
 
     private static final String SHOP = TestSettings.SHOP.url();
-    private static final String UNSUBSCRIBE = SHOP + "/api/advertising/unsubscribe?token=a-token";
+    private static final String UNSUBSCRIBE = SHOP + "/api/marketing/unsubscribe?token=a-token";
     private static final SaleId SALE = new SaleId(new UUID(1, 1));
     private static final ShownWine BAROLO =
             new ShownWine(
@@ -248,7 +248,7 @@ class AnnouncementMailsTest {
     }
 
     @Test
-    void a_reminder_is_no_advertising_and_only_that_of_a_restock_notice_can_be_ended_by_its_link() {
+    void a_reminder_is_no_marketing_and_only_that_of_a_restock_notice_can_be_ended_by_its_link() {
         var requested =
                 write(
                         new ReleaseReminder(

@@ -45,7 +45,7 @@ class AnnouncementPagesIT extends ConsoleTest {
     @Test
     void the_merchant_writes_sees_tests_and_sends_an_announcement_of_a_release() {
         var subscriber = newCustomer("Kim Seoyeon").login();
-        subscriber.put("/api/users/me/advertising", Map.of("agreed", true)).expect(200);
+        subscriber.put("/api/users/me/marketing", Map.of("agreed", true)).expect(200);
         var release = planRelease(merchant.addWine(60), 60, Map.of());
         var tester = unique("tester") + "@example.com";
         openAsAdministrator("/console/sales/" + release.id());

@@ -69,7 +69,7 @@ class CheckoutPagesIT extends ShoppingTest {
         merchant.changeSettings("delivery", it -> it.set("zones", json(List.of(mainland))));
         open(addWine(7));
         checkOut();
-        assertThat(page.locator("[name=advertising]")).not().isChecked();
+        assertThat(page.locator("[name=marketing]")).not().isChecked();
         button("Increase quantity").click();
         fillInAccount(email);
         place("DELIVERY").check();
@@ -93,7 +93,7 @@ class CheckoutPagesIT extends ShoppingTest {
         assertThat(page.getByText("You paid 506,000 won.")).isVisible();
         var customer = shop.shopper(email, PASSWORD);
         assertThat(ordersOf(customer)).hasSize(1);
-        assertThat(customer.login().get("/api/users/me").body().has("advertisingConsentAt"))
+        assertThat(customer.login().get("/api/users/me").body().has("marketingConsentAt"))
                 .isFalse();
     }
 

@@ -140,7 +140,7 @@ class CustomerPagesIT extends ConsoleTest {
         announceTo(groups().getFirst().get("id").asString());
         page.context().clearCookies();
 
-        page.navigate(shop.awaitLink(email, "/api/advertising/unsubscribe"));
+        page.navigate(shop.awaitLink(email, "/api/marketing/unsubscribe"));
         button("Unsubscribe").click();
         assertThat(page.getByText("You are unsubscribed")).isVisible();
 
@@ -155,7 +155,7 @@ class CustomerPagesIT extends ConsoleTest {
 
         assertThat(link("Kim Seoyeon")).isVisible();
         assertThat(merchant.read("/api/users/" + id).propertyNames())
-                .doesNotContain("unclaimed", "advertisingConsentAt");
+                .doesNotContain("unclaimed", "marketingConsentAt");
     }
 
     private void chooseFile() {

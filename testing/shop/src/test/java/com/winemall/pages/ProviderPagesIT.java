@@ -84,7 +84,7 @@ class ProviderPagesIT extends ShoppingTest {
                 .containsExactly(
                         "/api/session/providers/kakao/code {\"code\":\"c\",\"state\":\"s\"}",
                         """
-                        /api/session/sign-up {"name":"Seoyeon","email":"kim@example.com","locale":"en","advertising":false}\
+                        /api/session/sign-up {"name":"Seoyeon","email":"kim@example.com","locale":"en","marketing":false}\
                         """);
     }
 

@@ -189,7 +189,7 @@ class KafkaFaultsIT {
         staff(paidOrder(leaving, wine, 1), "cancellation", Map.of());
         var allocation = offer(offers.wine("Replayed offer", 2), customers.get(2));
         offers.claim(offers.campaign("Replayed", 1), buyer);
-        mall.put("/api/users/me/advertising", buyer.accessToken(), Map.of("agreed", true))
+        mall.put("/api/users/me/marketing", buyer.accessToken(), Map.of("agreed", true))
                 .expect(200, 204);
         eventually()
                 .until(() ->

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// @param name the customer's name
 /// @param locale the preferred language
 /// @param proof the ALTCHA proof-of-work payload, after a `PROOF_REQUIRED` response
-/// @param advertising whether the customer opted in to marketing emails
+/// @param marketing whether the customer opted in to marketing emails
 public record GuestSignUp(
         @NotNull @MailAddress String email,
         @NotNull @PersonName String name,
         @NotNull @ShopLanguage Language locale,
         @Nullable @Size(max = 1_000) String proof,
-        @Nullable Boolean advertising) {}
+        @Nullable Boolean marketing) {}

@@ -14,10 +14,10 @@ import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.user.account.UpdateProfileHandler.UpdateProfile;
-import com.winemall.user.consent.AdvertisingConsentService;
+import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.ConfirmEmailHandler;
 import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.MarketingChoice;
 import com.winemall.user.member.DeleteAccountHandler;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTakenException;
@@ -80,7 +80,7 @@ class MemberController {
     private final RegisterMembersHandler registerMembers;
     private final UpdateProfileHandler updateProfile;
     private final ConfirmEmailHandler confirmEmail;
-    private final AdvertisingConsentService consents;
+    private final MarketingConsentService consents;
     private final DeleteAccountHandler deleteAccount;
     private final PasswordVerifier verifier;
     private final PasswordHasher passwords;
@@ -95,7 +95,7 @@ class MemberController {
             RegisterMembersHandler registerMembers,
             UpdateProfileHandler updateProfile,
             ConfirmEmailHandler confirmEmail,
-            AdvertisingConsentService consents,
+            MarketingConsentService consents,
             DeleteAccountHandler deleteAccount,
             PasswordVerifier verifier,
             PasswordHasher passwords,
@@ -126,7 +126,7 @@ class MemberController {
             description =
                     """
                     Creates an account and emails a confirmation link. `locale` is `ko` (the
-                    default), `en` or another shop language. `advertising: true` gives marketing
+                    default), `en` or another shop language. `marketing: true` gives marketing
                     consent. `EMAIL_TAKEN` includes `unclaimed: true` if the address belongs to an
                     imported account.
 
@@ -165,13 +165,13 @@ class MemberController {
                                     false);
                     return register(
                             body.locale() == null ? wanted.withLocaleAsDefault() : wanted,
-                            Boolean.TRUE.equals(body.advertising()));
+                            Boolean.TRUE.equals(body.marketing()));
                 });
     }
 
-    private ResponseEntity<?> register(NewMember wanted, boolean advertising) {
+    private ResponseEntity<?> register(NewMember wanted, boolean marketing) {
         var member = registerMembers.handle(wanted);
-        consents.decide(member, advertising, AdvertisingChoice.Source.SIGN_UP);
+        consents.decide(member, marketing, MarketingChoice.Source.SIGN_UP);
         confirmEmail.request(member, wanted.email());
         log.atInfo().addKeyValue("customerId", member.id()).log("member registered");
         return ResponseEntity.created(URI.create("/api/users/" + member.id()))
@@ -329,14 +329,14 @@ class MemberController {
     /// @param name the user's name
     /// @param locale the preferred language
     /// @param proof the ALTCHA proof-of-work payload, after a `PROOF_REQUIRED` response
-    /// @param advertising whether the user opted in to marketing emails
+    /// @param marketing whether the user opted in to marketing emails
     record SignUp(
             @NotNull @MailAddress String email,
             @NotNull @PasswordLength Secret password,
             @NotNull @PersonName String name,
             @Nullable @ShopLanguage Language locale,
             @Nullable @Size(max = 1_000) String proof,
-            @Nullable Boolean advertising) {
+            @Nullable Boolean marketing) {
 
         Language language() {
             return Objects.requireNonNullElse(locale, Languages.DEFAULT);
@@ -351,7 +351,7 @@ class MemberController {
                             "password", passwords.fingerprint(password),
                             "name", name,
                             "locale", language().code(),
-                            "advertising", String.valueOf(Boolean.TRUE.equals(advertising))));
+                            "marketing", String.valueOf(Boolean.TRUE.equals(marketing))));
         }
     }
 }

@@ -2,10 +2,10 @@ package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
-import com.winemall.user.consent.AdvertisingConsentService;
+import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.ConfirmEmailHandler;
-import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.MarketingChoice;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTakenException;
 import com.winemall.user.member.Member;
@@ -25,7 +25,7 @@ public class SignUpWithoutPasswordHandler {
     private final RegisterMembersHandler registerMembers;
     private final ConfirmEmailHandler confirmEmail;
     private final ClaimAccountHandler claimAccount;
-    private final AdvertisingConsentService consents;
+    private final MarketingConsentService consents;
     private final PasswordHasher passwords;
     private final ProofOfWorkService proofs;
 
@@ -34,7 +34,7 @@ public class SignUpWithoutPasswordHandler {
             RegisterMembersHandler registerMembers,
             ConfirmEmailHandler confirmEmail,
             ClaimAccountHandler claimAccount,
-            AdvertisingConsentService consents,
+            MarketingConsentService consents,
             PasswordHasher passwords,
             ProofOfWorkService proofs) {
         this.members = members;
@@ -50,7 +50,7 @@ public class SignUpWithoutPasswordHandler {
     /// link in a mail would.
     ///
     /// @param confirmed false if the address must be confirmed by email
-    /// @param advertising true if the person consents; false leaves an imported consent as it is
+    /// @param marketing true if the person consents; false leaves an imported consent as it is
     /// @throws EmailTakenException if another member has the address, or has confirmed the same
     ///   mailbox
     public Member handle(
@@ -58,7 +58,7 @@ public class SignUpWithoutPasswordHandler {
             boolean confirmed,
             String name,
             Language language,
-            boolean advertising) {
+            boolean marketing) {
         var member = members.findLockedByEmailKey(email.key()).orElse(null);
         if (member == null) {
             member = register(email, confirmed, name, language);
@@ -67,8 +67,8 @@ public class SignUpWithoutPasswordHandler {
         } else {
             throw new EmailTakenException(member);
         }
-        if (advertising) {
-            consents.decide(member, true, AdvertisingChoice.Source.SIGN_UP);
+        if (marketing) {
+            consents.decide(member, true, MarketingChoice.Source.SIGN_UP);
         }
         return member;
     }
@@ -81,7 +81,7 @@ public class SignUpWithoutPasswordHandler {
         proofs.require(email, guest.proof()).ifPresent(proofs::spend);
         var member = registerMembers.addGuest(newMember(email, guest.name(), guest.locale()));
         consents.decide(
-                member, Boolean.TRUE.equals(guest.advertising()), AdvertisingChoice.Source.SIGN_UP);
+                member, Boolean.TRUE.equals(guest.marketing()), MarketingChoice.Source.SIGN_UP);
         confirmEmail.request(member, email);
         return member;
     }

@@ -40,9 +40,9 @@ class MemberAudit {
                            'PROFILE ' || left(encode(sha256(convert_to(concat_ws(
                                ' ', email, name, lower(locale), group_ids,
                                not email_confirmed and not unclaimed,
-                               coalesce(advertising_agreed
+                               coalesce(marketing_agreed
                                         and (email_confirmed
-                                             or advertising_source not in ('SIGN_UP', 'ACCOUNT')),
+                                             or marketing_source not in ('SIGN_UP', 'ACCOUNT')),
                                         false)), 'UTF8')), 'hex'), 16),
                            case when grade = 'VIP'
                                  and (select min(noted_at)

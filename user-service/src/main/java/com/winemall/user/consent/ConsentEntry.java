@@ -1,7 +1,7 @@
 package com.winemall.user.consent;
 
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
-import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.MarketingChoice;
 import com.winemall.user.member.Member;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -15,7 +15,7 @@ import java.util.UUID;
 
 /// One decision in the history of a member's consent.
 @Entity
-@Table(name = "advertising_decision")
+@Table(name = "marketing_decision")
 public final class ConsentEntry extends EntityWithAssignedId<UUID> {
 
     @Id private UUID id;
@@ -32,14 +32,14 @@ public final class ConsentEntry extends EntityWithAssignedId<UUID> {
     private Instant decidedAt;
 
     @Enumerated(EnumType.STRING)
-    private AdvertisingChoice.Source source;
+    private MarketingChoice.Source source;
 
     @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
     private ConsentEntry() {}
 
     /// @param member the member who made the decision
     ConsentEntry(UUID id, Member member) {
-        var choice = Objects.requireNonNull(member.advertising());
+        var choice = Objects.requireNonNull(member.marketing());
         this.id = id;
         this.customerId = member.getId();
         this.agreed = choice.agreed();
@@ -52,7 +52,7 @@ public final class ConsentEntry extends EntityWithAssignedId<UUID> {
         return id;
     }
 
-    AdvertisingChoice choice() {
-        return new AdvertisingChoice(agreed, decidedAt, source);
+    MarketingChoice choice() {
+        return new MarketingChoice(agreed, decidedAt, source);
     }
 }

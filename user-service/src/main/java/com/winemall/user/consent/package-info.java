@@ -1,4 +1,4 @@
-/// The consent to advertising, and its history.
+/// The consent to marketing, and its history.
 @ApplicationModule(allowedDependencies = {"member"})
 @NullMarked
 package com.winemall.user.consent;

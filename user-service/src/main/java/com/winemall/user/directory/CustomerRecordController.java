@@ -8,13 +8,13 @@ import com.winemall.starter.web.RetryLaterException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.consent.AdvertisingConsentService;
+import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.member.AccountBlock;
 import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.AdvertisingChoice;
+import com.winemall.user.member.MarketingChoice;
 import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.DeleteAccountHandler;
 import com.winemall.user.member.Member;
@@ -57,7 +57,7 @@ class CustomerRecordController {
     private final MemberRepository members;
     private final MemberEventPublisher events;
     private final CustomerGroupService groups;
-    private final AdvertisingConsentService consents;
+    private final MarketingConsentService consents;
     private final ClaimAccountHandler claimAccount;
     private final DeleteAccountHandler deleteAccount;
     private final SessionRepository sessions;
@@ -68,7 +68,7 @@ class CustomerRecordController {
             MemberRepository members,
             MemberEventPublisher events,
             CustomerGroupService groups,
-            AdvertisingConsentService consents,
+            MarketingConsentService consents,
             ClaimAccountHandler claimAccount,
             DeleteAccountHandler deleteAccount,
             SessionRepository sessions,
@@ -179,10 +179,10 @@ class CustomerRecordController {
             description = "Staff can withdraw consent, but only the customer can give it.")
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
-    @DeleteMapping("/{id}/advertising-consent")
+    @DeleteMapping("/{id}/marketing-consent")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void withdrawConsent(@PathVariable UUID id) {
-        consents.decide(locked(id), false, AdvertisingChoice.Source.STAFF);
+        consents.decide(locked(id), false, MarketingChoice.Source.STAFF);
     }
 
     /// @param id the customer ID
@@ -250,14 +250,14 @@ class CustomerRecordController {
     /// @param block the account block, if any
     /// @param importedAt when the account was imported, if it was
     /// @param consentStatement the merchant's statement for a consent imported without a date
-    /// @param advertising the marketing consent history, newest first
+    /// @param marketing the marketing consent history, newest first
     record CustomerRecord(
             List<String> groups,
             @Nullable String note,
             @Nullable AccountBlock block,
             @Nullable Instant importedAt,
             @Nullable ConsentStatement consentStatement,
-            List<AdvertisingChoice> advertising) {}
+            List<MarketingChoice> marketing) {}
 
     /// A request to block an account.
     ///

@@ -43,7 +43,7 @@ class DirectoryController implements DirectoryApi {
     }
 
     private static DirectoryEntry entryOf(Member member) {
-        var decision = member.membership().advertising();
+        var decision = member.membership().marketing();
         return new DirectoryEntry(
                 member.getId(),
                 member.email(),

@@ -118,9 +118,9 @@ class DirectoryRepository {
         return ofGroup
                 + " and "
                 + switch (filter.only()) {
-                    case CONSENTING -> MemberRepository.CONSENTS_TO_ADVERTISING;
+                    case CONSENTING -> MemberRepository.CONSENTS_TO_MARKETING;
                     case NOT_CONSENTING ->
-                            "(" + MemberRepository.CONSENTS_TO_ADVERTISING + ") is not true";
+                            "(" + MemberRepository.CONSENTS_TO_MARKETING + ") is not true";
                     case UNCLAIMED -> "unclaimed";
                 };
     }

@@ -83,7 +83,7 @@ class GroupInvitationController {
     }
 
     private Outcome invite(Member member, boolean includeRefusing) {
-        if (!includeRefusing && member.advertising() != null && !member.agreesToAdvertising()) {
+        if (!includeRefusing && member.marketing() != null && !member.agreesToMarketing()) {
             return Outcome.REFUSING;
         }
         return claimAccount.inviteWithGroup(member) ? Outcome.INVITED : Outcome.INVITED_BEFORE;

@@ -94,7 +94,7 @@ class ClaimAccountController {
     @PostMapping("/previews")
     AccountToClaim previewClaim(@Valid @RequestBody ClaimToken body) {
         var member = handler.find(body.token());
-        return new AccountToClaim(member.email(), member.name(), member.agreesToAdvertising());
+        return new AccountToClaim(member.email(), member.name(), member.agreesToMarketing());
     }
 
     /// Also lifts this client's wait, because the owner may have tried passwords before.
@@ -102,7 +102,7 @@ class ClaimAccountController {
             summary = "Claim an imported account",
             description =
                     """
-                    Confirms the email address, but does not verify age. Omit `advertising` to keep
+                    Confirms the email address, but does not verify age. Omit `marketing` to keep
                     an imported consent. Returns `EMAIL_TAKEN` if another account has confirmed the
                     same mailbox.
                     """)
@@ -120,7 +120,7 @@ class ClaimAccountController {
         var hash = passwords.hash(body.password());
         transaction.executeWithoutResult(_ -> {
             attempts.reset(email, ClientNetwork.of(request));
-            handler.claimByLink(body.token(), body.name(), body.locale(), hash, body.advertising());
+            handler.claimByLink(body.token(), body.name(), body.locale(), hash, body.marketing());
         });
     }
 
@@ -139,8 +139,8 @@ class ClaimAccountController {
     ///
     /// @param email the email address
     /// @param name the imported name
-    /// @param advertising whether marketing consent was imported with the account
-    record AccountToClaim(String email, String name, boolean advertising) {}
+    /// @param marketing whether marketing consent was imported with the account
+    record AccountToClaim(String email, String name, boolean marketing) {}
 
     /// A request to claim an imported account.
     ///
@@ -148,12 +148,12 @@ class ClaimAccountController {
     /// @param password the new password
     /// @param name the customer's name
     /// @param locale the preferred language
-    /// @param advertising whether the customer consents to marketing; omit to keep an imported
+    /// @param marketing whether the customer consents to marketing; omit to keep an imported
     ///   consent
     record AccountClaim(
             @NotNull Secret token,
             @NotNull @PasswordLength Secret password,
             @NotNull @PersonName String name,
             @Nullable @ShopLanguage Language locale,
-            @Nullable Boolean advertising) {}
+            @Nullable Boolean marketing) {}
 }

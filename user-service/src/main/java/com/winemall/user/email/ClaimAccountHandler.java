@@ -4,11 +4,11 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.user.LinkRequest.AccountClaimRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
-import com.winemall.user.consent.AdvertisingConsentService;
+import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.AdvertisingChoice.Source;
+import com.winemall.user.member.MarketingChoice.Source;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEventPublisher;
@@ -32,7 +32,7 @@ public class ClaimAccountHandler {
     private final MemberRepository members;
     private final EmailTokenRepository tokens;
     private final ConfirmEmailHandler confirmEmail;
-    private final AdvertisingConsentService consents;
+    private final MarketingConsentService consents;
     private final MemberEventPublisher events;
     private final Clock clock;
 
@@ -40,7 +40,7 @@ public class ClaimAccountHandler {
             MemberRepository members,
             EmailTokenRepository tokens,
             ConfirmEmailHandler confirmEmail,
-            AdvertisingConsentService consents,
+            MarketingConsentService consents,
             MemberEventPublisher events,
             Clock clock) {
         this.members = members;
@@ -97,7 +97,7 @@ public class ClaimAccountHandler {
         return members.findOneById(link.customerId()).orElseThrow(AccountDeletedException::new);
     }
 
-    /// @param advertising the marketing consent, or null to keep the imported one
+    /// @param marketing the marketing consent, or null to keep the imported one
     /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another member has confirmed
     ///   the same mailbox
     void claimByLink(
@@ -105,7 +105,7 @@ public class ClaimAccountHandler {
             String name,
             @Nullable Language language,
             String passwordHash,
-            @Nullable Boolean advertising) {
+            @Nullable Boolean marketing) {
         var link = tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
         var member =
                 members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
@@ -115,8 +115,8 @@ public class ClaimAccountHandler {
         }
         member.changePassword(passwordHash);
         claim(member, name, language);
-        if (advertising != null) {
-            consents.decide(member, advertising, Source.SIGN_UP);
+        if (marketing != null) {
+            consents.decide(member, marketing, Source.SIGN_UP);
         }
     }
 

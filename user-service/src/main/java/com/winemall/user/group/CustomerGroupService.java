@@ -72,7 +72,7 @@ public class CustomerGroupService {
                         left join member on group_ids <> '{}' and group_ids @> array[customer_group.id]
                         group by customer_group.id order by lower(customer_group.name)
                         """
-                                .formatted(MemberRepository.CONSENTS_TO_ADVERTISING))
+                                .formatted(MemberRepository.CONSENTS_TO_MARKETING))
                 .query(RecordMapper.of(CustomerGroup.class))
                 .list();
     }

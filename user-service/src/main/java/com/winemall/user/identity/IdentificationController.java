@@ -7,7 +7,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.consent.AdvertisingConsentService;
+import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.member.AccountDeletedException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
@@ -25,14 +25,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class IdentificationController {
 
-    private final AdvertisingConsentService consents;
+    private final MarketingConsentService consents;
     private final Optional<AdultCheck> agency;
     private final IdentifiedPersonRepository people;
     private final AgeLimit ageLimit;
     private final Clock clock;
 
     IdentificationController(
-            AdvertisingConsentService consents,
+            MarketingConsentService consents,
             Optional<AdultCheck> agency,
             IdentifiedPersonRepository people,
             AgeLimit ageLimit,

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What a cell of a file says about advertising, in the words of shops and newsletter programs.
+/// What a cell of a file says about marketing, in the words of shops and newsletter programs.
 enum ConsentAnswer {
     YES("yes y true t 1 o ○ ◯ oui subscribed subscribe optin optedin 예 네 동의 동의함 수신 수신함 수신동의 수신허용"),
     /// Some shops also write this for a customer whom they have never asked.
@@ -20,7 +20,7 @@ enum ConsentAnswer {
     UNDECIDED(
             "neversubscribed notsubscribed nonsubscribed transactional pending unconfirmed"
                     + " inactive archived"),
-    /// This may be the status of an account, so it says nothing about advertising.
+    /// This may be the status of an account, so it says nothing about marketing.
     ACTIVE("active enabled"),
     UNKNOWN("");
 

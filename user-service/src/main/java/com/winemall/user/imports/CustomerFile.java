@@ -168,7 +168,7 @@ final class CustomerFile {
                 hasUnknownAnswer);
     }
 
-    /// A file may have several columns about advertising, and all of them count. A merchant who
+    /// A file may have several columns about marketing, and all of them count. A merchant who
     /// chooses none of them sets their answers aside, except that a customer has unsubscribed.
     private static Set<ConsentAnswer> answers(MappedFile.Row cells, boolean hasConsentColumn) {
         return cells.all("consent").stream()

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// @param language the language, or null if the file has none
 /// @param groups the group names
 /// @param note the note; empty if the file has none
-/// @param consentAt when the customer agreed to advertising; null if the file does not show that
+/// @param consentAt when the customer agreed to marketing; null if the file does not show that
 /// @param statement the merchant's statement, if it supplies the consent date
-/// @param refusedAt when the customer refused advertising; null if the file does not show that
-/// @param hasUnknownAnswer whether a column about advertising has a value that is not understood
+/// @param refusedAt when the customer refused marketing; null if the file does not show that
+/// @param hasUnknownAnswer whether a column about marketing has a value that is not understood
 record CustomerRow(
         int number,
         EmailAddress email,

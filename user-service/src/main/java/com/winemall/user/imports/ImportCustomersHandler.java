@@ -3,7 +3,7 @@ package com.winemall.user.imports;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
-import com.winemall.user.consent.AdvertisingConsentService;
+import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.group.CustomerGroupService;
 import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.EmailTakenException;
@@ -40,7 +40,7 @@ class ImportCustomersHandler {
     private final MemberRepository members;
     private final RegisterMembersHandler registerMembers;
     private final CustomerGroupService groups;
-    private final AdvertisingConsentService consents;
+    private final MarketingConsentService consents;
     private final FormerMailboxRepository formerMailboxes;
     private final MemberEventPublisher events;
     private final PasswordHasher passwords;
@@ -51,7 +51,7 @@ class ImportCustomersHandler {
             MemberRepository members,
             RegisterMembersHandler registerMembers,
             CustomerGroupService groups,
-            AdvertisingConsentService consents,
+            MarketingConsentService consents,
             FormerMailboxRepository formerMailboxes,
             MemberEventPublisher events,
             PasswordHasher passwords,

@@ -1,6 +1,6 @@
 package com.winemall.user.imports;
 
-/// Why a row of a file was left out, or was imported only in part. A refusal of advertising counts
+/// Why a row of a file was left out, or was imported only in part. A refusal of marketing counts
 /// even if its row is left out.
 enum Remark {
     /// The row has no valid e-mail address.
@@ -19,7 +19,7 @@ enum Remark {
     CONSENT_WITHOUT_DATE(false),
     /// The date of the consent is ambiguous, malformed or in the future.
     UNREADABLE_DATE(false),
-    /// A column about advertising has a value that is not understood, so the row gives no consent.
+    /// A column about marketing has a value that is not understood, so the row gives no consent.
     UNKNOWN_ANSWER(false),
     /// The row's refusal ends a consent.
     CONSENT_ENDED(false),

@@ -1,8 +1,8 @@
 package com.winemall.user.imports;
 
 import com.winemall.contracts.CustomerGroupId;
-import com.winemall.user.member.AdvertisingChoice;
-import com.winemall.user.member.AdvertisingChoice.Source;
+import com.winemall.user.member.MarketingChoice;
+import com.winemall.user.member.MarketingChoice.Source;
 import com.winemall.user.member.Member;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +12,7 @@ import java.util.Objects;
 
 /// What a row of a file changes in an account, whether that is new or not. A file only adds: it
 /// never overwrites what the customer or staff have entered in the shop. The exception is a refusal
-/// of advertising, which always wins.
+/// of marketing, which always wins.
 record RowRules(Instant now, ImportReport report) {
 
     private static final int RENEWAL_YEARS = 2;
@@ -64,15 +64,15 @@ record RowRules(Instant now, ImportReport report) {
     ///
     /// @return whether the member has a new decision
     boolean applyRefusal(CustomerRow row, Member member) {
-        var before = member.advertising();
+        var before = member.marketing();
         boolean refuses = before == null ? row.refuses() : before.agreed() && ends(before, row);
         if (refuses) {
-            member.decide(new AdvertisingChoice(false, now, Source.IMPORT));
+            member.decide(new MarketingChoice(false, now, Source.IMPORT));
         }
         return refuses;
     }
 
-    private boolean ends(AdvertisingChoice consent, CustomerRow row) {
+    private boolean ends(MarketingChoice consent, CustomerRow row) {
         var refusedAt = row.refusedAt();
         if (refusedAt != null && !isGivenInShopAfter(consent, refusedAt)) {
             report.remark(Remark.CONSENT_ENDED, row);
@@ -88,7 +88,7 @@ record RowRules(Instant now, ImportReport report) {
         return false;
     }
 
-    private static boolean isGivenInShopAfter(AdvertisingChoice consent, Instant refusedAt) {
+    private static boolean isGivenInShopAfter(MarketingChoice consent, Instant refusedAt) {
         return consent.source() != Source.IMPORT
                 && consent.decidedAt().isAfter(refusedAt.plus(DATE_MARGIN));
     }
@@ -99,14 +99,14 @@ record RowRules(Instant now, ImportReport report) {
     /// @return whether the member has a new decision
     boolean applyConsent(CustomerRow row, Member member) {
         var consentAt = row.consentAt();
-        if (consentAt == null || member.agreesToAdvertising()) {
+        if (consentAt == null || member.agreesToMarketing()) {
             return false;
         }
-        if (member.advertising() != null) {
+        if (member.marketing() != null) {
             report.remark(Remark.DECIDED_SINCE, row);
             return false;
         }
-        member.decide(new AdvertisingChoice(true, consentAt, Source.IMPORT));
+        member.decide(new MarketingChoice(true, consentAt, Source.IMPORT));
         if (row.statement() != null) {
             member.keepConsentStatement(row.statement());
         }

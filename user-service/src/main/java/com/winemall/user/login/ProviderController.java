@@ -168,7 +168,7 @@ class ProviderController {
                         email,
                         body.name(),
                         body.locale(),
-                        Boolean.TRUE.equals(body.advertising()));
+                        Boolean.TRUE.equals(body.marketing()));
         logIn(request, response, tokens);
     }
 
@@ -285,12 +285,12 @@ class ProviderController {
     /// @param email the email address
     /// @param name the user's name
     /// @param locale the preferred language
-    /// @param advertising whether the user opted in to marketing emails
+    /// @param marketing whether the user opted in to marketing emails
     record ProviderSignUp(
             @NotNull @MailAddress String email,
             @NotNull @PersonName String name,
             @NotNull @ShopLanguage Language locale,
-            @Nullable Boolean advertising) {}
+            @Nullable Boolean marketing) {}
 
     /// The credentials of the account to link to a login provider.
     ///

@@ -84,14 +84,14 @@ class ProviderLoginHandler {
 
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED` or `EMAIL_TAKEN`
     TokenPair signUp(
-            Secret token, EmailAddress email, String name, Language language, boolean advertising) {
+            Secret token, EmailAddress email, String name, Language language, boolean marketing) {
         var identity =
                 pending.take(token, Identity.class).orElseThrow(LoginNotStartedException::new);
         if (links.memberOf(identity).isPresent()) {
             throw new LoginNotStartedException();
         }
         boolean confirmed = confirmedKey(identity).equals(Optional.of(email.key()));
-        return link(signUp.handle(email, confirmed, name, language, advertising), identity);
+        return link(signUp.handle(email, confirmed, name, language, marketing), identity);
     }
 
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED` or `PASSWORD_REQUIRED`

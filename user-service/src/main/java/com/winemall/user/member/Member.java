@@ -3,7 +3,7 @@ package com.winemall.user.member;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
-import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.Membership;
 import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
@@ -94,11 +94,11 @@ public final class Member extends EntityWithAssignedId<UUID> {
     private @Nullable Instant importedAt;
     private boolean unclaimed;
     private boolean beganAsGuest;
-    private @Nullable Boolean advertisingAgreed;
-    private @Nullable Instant advertisingDecidedAt;
+    private @Nullable Boolean marketingAgreed;
+    private @Nullable Instant marketingDecidedAt;
 
     @Enumerated(EnumType.STRING)
-    private AdvertisingChoice.@Nullable Source advertisingSource;
+    private MarketingChoice.@Nullable Source marketingSource;
 
     private @Nullable String consentGivenWhere;
     private @Nullable LocalDate consentGivenUntil;
@@ -231,24 +231,24 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return unclaimed;
     }
 
-    /// Returns the latest decision about advertising, or null if there has been none.
-    public @Nullable AdvertisingChoice advertising() {
-        return advertisingAgreed == null
+    /// Returns the latest decision about marketing, or null if there has been none.
+    public @Nullable MarketingChoice marketing() {
+        return marketingAgreed == null
                 ? null
-                : new AdvertisingChoice(
-                        advertisingAgreed,
-                        Objects.requireNonNull(advertisingDecidedAt),
-                        Objects.requireNonNull(advertisingSource));
+                : new MarketingChoice(
+                        marketingAgreed,
+                        Objects.requireNonNull(marketingDecidedAt),
+                        Objects.requireNonNull(marketingSource));
     }
 
     /// Whether the latest decision is a consent. It may still wait for a confirmed address.
-    public boolean agreesToAdvertising() {
-        return Boolean.TRUE.equals(advertisingAgreed);
+    public boolean agreesToMarketing() {
+        return Boolean.TRUE.equals(marketingAgreed);
     }
 
     /// Whether the age check has found a minor, and has not been passed since.
     public boolean isKnownMinor() {
-        return !adult && advertisingSource == AdvertisingChoice.Source.AGE_CHECK;
+        return !adult && marketingSource == MarketingChoice.Source.AGE_CHECK;
     }
 
     /// Returns null unless a consent was imported on the merchant's word. It outlasts that consent.
@@ -270,7 +270,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
     }
 
     public Profile profile() {
-        var choice = advertising();
+        var choice = marketing();
         return new Profile(
                 id(),
                 email,
@@ -291,16 +291,16 @@ public final class Member extends EntityWithAssignedId<UUID> {
     /// Leaves out a decision that a stranger may have made with this address. It also leaves out
     /// that of the age check, because a mail would confirm it as the member's own wish.
     public Membership membership() {
-        var choice = advertising();
+        var choice = marketing();
         var decision =
                 choice == null
-                                || choice.source() == AdvertisingChoice.Source.AGE_CHECK
+                                || choice.source() == MarketingChoice.Source.AGE_CHECK
                                 || (choice.needsConfirmedAddress() && !emailConfirmed)
                         ? null
-                        : new AdvertisingDecision(
+                        : new MarketingDecision(
                                 choice.agreed(),
                                 choice.decidedAt(),
-                                choice.source() == AdvertisingChoice.Source.IMPORT,
+                                choice.source() == MarketingChoice.Source.IMPORT,
                                 Objects.requireNonNull(unsubscribeToken));
         return new Membership(
                 groups(),
@@ -381,11 +381,11 @@ public final class Member extends EntityWithAssignedId<UUID> {
         note = newNote;
     }
 
-    /// `AdvertisingConsentService.record` has to add the decision to the history.
-    public void decide(AdvertisingChoice choice) {
-        advertisingAgreed = choice.agreed();
-        advertisingDecidedAt = choice.decidedAt();
-        advertisingSource = choice.source();
+    /// `MarketingConsentService.record` has to add the decision to the history.
+    public void decide(MarketingChoice choice) {
+        marketingAgreed = choice.agreed();
+        marketingDecidedAt = choice.decidedAt();
+        marketingSource = choice.source();
         if (unsubscribeToken == null) {
             unsubscribeToken = RandomToken.next().value();
         }
@@ -431,13 +431,13 @@ public final class Member extends EntityWithAssignedId<UUID> {
 
     /// @param confirmed the confirmed address, which replaces the current one if different
     public void confirmEmail(EmailAddress confirmed, Instant now) {
-        var choice = advertising();
+        var choice = marketing();
         if (!emailConfirmed
                 && choice != null
                 && choice.agreed()
                 && choice.needsConfirmedAddress()) {
             // The consent takes effect now, and its two years begin.
-            advertisingDecidedAt = now;
+            marketingDecidedAt = now;
         }
         confirmedAt = emailConfirmed ? confirmedAt : Objects.requireNonNullElse(importedAt, now);
         email = confirmed.value();

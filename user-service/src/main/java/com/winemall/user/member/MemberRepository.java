@@ -12,10 +12,10 @@ import org.springframework.data.repository.Repository;
 /// The members. [RegisterMembersHandler] adds them.
 public interface MemberRepository extends Repository<Member, UUID> {
 
-    /// The SQL condition that a row of `member` may be sent advertising. It says the same as
+    /// The SQL condition that a row of `member` may be sent marketing. It says the same as
     /// [Member#membership].
-    String CONSENTS_TO_ADVERTISING =
-            "advertising_agreed and (email_confirmed or advertising_source = 'IMPORT')";
+    String CONSENTS_TO_MARKETING =
+            "marketing_agreed and (email_confirmed or marketing_source = 'IMPORT')";
 
     /// This is a query, because `findById` would report a lost connection as a missing member.
     Optional<Member> findOneById(UUID id);

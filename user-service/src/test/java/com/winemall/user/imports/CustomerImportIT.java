@@ -4,7 +4,7 @@ import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.anAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.user.Api;
 import com.winemall.user.UserEvents;
@@ -60,11 +60,11 @@ class CustomerImportIT {
         var membership = events.membership(id());
         assertThat(membership.unclaimed()).isTrue();
         assertThat(membership.groups()).hasSize(1);
-        assertThat(membership.advertising())
+        assertThat(membership.marketing())
                 .extracting(
-                        AdvertisingDecision::agreed,
-                        AdvertisingDecision::imported,
-                        AdvertisingDecision::at)
+                        MarketingDecision::agreed,
+                        MarketingDecision::imported,
+                        MarketingDecision::at)
                 .containsExactly(true, true, Instant.parse("2024-03-01T00:00:00Z"));
     }
 
@@ -87,10 +87,10 @@ class CustomerImportIT {
                         PASSWORD,
                         "name",
                         "Mina Kim",
-                        "advertising",
+                        "marketing",
                         true);
 
-        assertThat(preview.body()).contains("\"name\":\"Mina\"", "\"advertising\":true");
+        assertThat(preview.body()).contains("\"name\":\"Mina\"", "\"marketing\":true");
         assertThat(api.put(CLAIMS, claim).outcome()).isEqualTo("204");
         assertThat(api.put(CLAIMS, claim).outcome()).isEqualTo("400 INVALID_LINK");
         var accessToken = api.login(email, PASSWORD).text("accessToken");
@@ -130,7 +130,7 @@ class CustomerImportIT {
     @Test
     void a_file_brings_back_neither_a_withdrawn_consent_nor_a_deleted_account() {
         importMina("");
-        api.delete("/api/users/" + id() + "/advertising-consent", admin);
+        api.delete("/api/users/" + id() + "/marketing-consent", admin);
 
         assertThat(importMina("").body()).contains("DECIDED_SINCE", "\"consents\":0");
 
@@ -164,7 +164,7 @@ class CustomerImportIT {
         assertThat(importAnswer("", "yse"))
                 .contains("UNKNOWN_ANSWER")
                 .doesNotContain("CONSENT_ENDED");
-        assertThat(events.membership(id()).advertising()).isNull();
+        assertThat(events.membership(id()).marketing()).isNull();
 
         importAnswer("", "yes");
 
@@ -174,7 +174,7 @@ class CustomerImportIT {
     @Test
     void a_refusal_counts_although_there_was_no_consent_to_withdraw() {
         api.importCustomers("", "Email\n" + email);
-        api.delete("/api/users/" + id() + "/advertising-consent", admin);
+        api.delete("/api/users/" + id() + "/marketing-consent", admin);
 
         assertThat(importMina("").body()).contains("DECIDED_SINCE", "\"consents\":0");
     }
@@ -283,8 +283,8 @@ class CustomerImportIT {
         var member = api.aMember(email);
         api.post("/api/users/confirmations", Map.of("token", events.tokens(id()).getLast()));
         var agreedAt =
-                api.put("/api/users/me/advertising", Map.of("agreed", true), member.bearer())
-                        .text("advertisingConsentAt");
+                api.put("/api/users/me/marketing", Map.of("agreed", true), member.bearer())
+                        .text("marketingConsentAt");
         var file = "Email,UNSUB_TIME\n" + email + ",";
 
         assertThat(api.importCustomers("", file + "2024-03-01").body()).contains("AGREED_SINCE");
@@ -298,14 +298,14 @@ class CustomerImportIT {
     @Test
     void a_refusal_counts_although_its_row_is_left_out() {
         var member = api.aMember(email);
-        api.put("/api/users/me/advertising", Map.of("agreed", true), member.bearer());
+        api.put("/api/users/me/marketing", Map.of("agreed", true), member.bearer());
         var file = "Email,Status\n" + email + ",unsubscribed";
 
         assertThat(api.importCustomers("", file).body()).contains("NOT_CONFIRMED", "\"updated\":1");
         api.post("/api/users/confirmations", Map.of("token", events.tokens(id()).getLast()));
         assertThat(consents()).isFalse();
 
-        api.put("/api/users/me/advertising", Map.of("agreed", true), member.bearer());
+        api.put("/api/users/me/marketing", Map.of("agreed", true), member.bearer());
         assertThat(api.importCustomers("", file.replace("@", "+wine@")).body())
                 .contains("SAME_MAILBOX");
         assertThat(consents()).isFalse();
@@ -383,7 +383,7 @@ class CustomerImportIT {
     }
 
     private boolean consents() {
-        return Objects.requireNonNull(events.membership(id()).advertising()).agreed();
+        return Objects.requireNonNull(events.membership(id()).marketing()).agreed();
     }
 
     private Api.Answer importMina(String query) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param groups the merchant's groups that the member is in
 /// @param unclaimed true if the merchant has imported the account, and its owner has not claimed it
 /// @param unconfirmed true if the member signed up with the address and has not confirmed it
-/// @param advertising the marketing consent; absent if the member has not decided, or has yet to
+/// @param marketing the marketing consent; absent if the member has not decided, or has yet to
 ///   confirm their address
 /// @param minor true if the age check has found a minor and has not been passed since; otherwise
 ///   absent
@@ -20,7 +20,7 @@ public record Membership(
         List<CustomerGroupId> groups,
         boolean unclaimed,
         boolean unconfirmed,
-        @Nullable AdvertisingDecision advertising,
+        @Nullable MarketingDecision marketing,
         @Nullable Boolean minor,
         @Nullable Boolean blocked) {
 
@@ -32,7 +32,7 @@ public record Membership(
             List<CustomerGroupId> groups,
             boolean unclaimed,
             boolean unconfirmed,
-            @Nullable AdvertisingDecision advertising) {
-        this(groups, unclaimed, unconfirmed, advertising, null, null);
+            @Nullable MarketingDecision marketing) {
+        this(groups, unclaimed, unconfirmed, marketing, null, null);
     }
 }

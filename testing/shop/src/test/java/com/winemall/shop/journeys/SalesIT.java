@@ -139,12 +139,12 @@ class SalesIT extends Journey {
     @Test
     void a_ballot_publishes_that_an_api_key_has_changed_the_account_of_its_winner() {
         var drawn = drawOneBottle();
-        var consent = "/api/users/me/advertising";
+        var consent = "/api/users/me/marketing";
         drawn.winner().login().put(consent, Map.of("agreed", true)).expect(200);
 
         shop.gateway()
                 .delete(
-                        "/api/users/" + drawn.winner().id() + "/advertising-consent",
+                        "/api/users/" + drawn.winner().id() + "/marketing-consent",
                         apiKey("SUPPORT"))
                 .expect(204);
         letLapse(drawn.unpaid());

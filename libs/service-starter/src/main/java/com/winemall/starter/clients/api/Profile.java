@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param createdAt the creation time
 /// @param passwordless true if the user has no password; otherwise absent
 /// @param unclaimed true if the account was imported and has not been claimed; otherwise absent
-/// @param advertisingConsentAt when the user consented to marketing; absent without consent
+/// @param marketingConsentAt when the user consented to marketing; absent without consent
 /// @param groups the IDs of the user's customer groups; absent if there are none
 public record Profile(
         CustomerId id,
@@ -38,5 +38,5 @@ public record Profile(
         Instant createdAt,
         @Nullable Boolean passwordless,
         @Nullable Boolean unclaimed,
-        @Nullable Instant advertisingConsentAt,
+        @Nullable Instant marketingConsentAt,
         @Nullable List<CustomerGroupId> groups) {}

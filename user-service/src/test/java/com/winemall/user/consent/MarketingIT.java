@@ -3,7 +3,7 @@ package com.winemall.user.consent;
 import static com.winemall.user.Api.anAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.user.AdvertisingDecision;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.user.Api;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
@@ -16,30 +16,30 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @UserServiceTest
-class AdvertisingIT {
+class MarketingIT {
 
     private final Api api;
     private final String email = anAddress();
     @AutoClose private final UserEvents events;
 
-    AdvertisingIT(Api api, JdbcClient jdbc) {
+    MarketingIT(Api api, JdbcClient jdbc) {
         this.api = api;
         this.events = new UserEvents(jdbc);
     }
 
-    private static final String UNSUBSCRIBE = "/api/advertising/unsubscribe?token=";
+    private static final String UNSUBSCRIBE = "/api/marketing/unsubscribe?token=";
 
     @Test
     void a_consent_at_sign_up_counts_once_the_address_is_confirmed() {
         var signUp = new HashMap<>(Api.signUpOf(email));
-        signUp.put("advertising", true);
+        signUp.put("marketing", true);
         var id = api.post("/api/users", signUp).text("id");
-        assertThat(events.membership(id).advertising()).isNull();
+        assertThat(events.membership(id).marketing()).isNull();
 
         confirm(id);
 
         assertThat(decision(id))
-                .extracting(AdvertisingDecision::agreed, AdvertisingDecision::imported)
+                .extracting(MarketingDecision::agreed, MarketingDecision::imported)
                 .containsExactly(true, false);
     }
 
@@ -48,8 +48,8 @@ class AdvertisingIT {
         var member = api.aMember(email);
         confirm(member.id());
         assertThat(api.get("/api/users/me", member.bearer()).body())
-                .doesNotContain("advertisingConsentAt");
-        api.put("/api/users/me/advertising", Map.of("agreed", true), member.bearer());
+                .doesNotContain("marketingConsentAt");
+        api.put("/api/users/me/marketing", Map.of("agreed", true), member.bearer());
         var token = decision(member.id()).unsubscribeToken();
 
         assertThat(api.get(UNSUBSCRIBE + token).header("Location"))
@@ -82,7 +82,7 @@ class AdvertisingIT {
     void a_minor_loses_the_consent_and_can_agree_again_only_as_an_adult() {
         var member = api.aMember(email);
         confirm(member.id());
-        var consentPath = "/api/users/me/advertising";
+        var consentPath = "/api/users/me/marketing";
         var check = "/api/users/me/identification";
         api.put(consentPath, Map.of("agreed", true), member.bearer());
 
@@ -92,7 +92,7 @@ class AdvertisingIT {
 
         assertThat(api.put(consentPath, Map.of("agreed", true), member.bearer()).outcome())
                 .isEqualTo("403 UNDER_AGE");
-        assertThat(events.membership(member.id()).advertising()).isNull();
+        assertThat(events.membership(member.id()).marketing()).isNull();
         assertThat(events.membership(member.id()).minor()).isTrue();
 
         api.post(check, Map.of("token", "tok_adult"), member.bearer());
@@ -117,7 +117,7 @@ class AdvertisingIT {
         api.post("/api/users/confirmations", Map.of("token", events.tokens(id).getLast()));
     }
 
-    private AdvertisingDecision decision(String id) {
-        return Objects.requireNonNull(events.membership(id).advertising());
+    private MarketingDecision decision(String id) {
+        return Objects.requireNonNull(events.membership(id).marketing());
     }
 }

@@ -7,7 +7,7 @@ import java.time.Instant;
 /// @param agreed true if consent was given, false if it was withdrawn
 /// @param decidedAt when the decision was made
 /// @param source where the decision came from
-public record AdvertisingChoice(boolean agreed, Instant decidedAt, Source source) {
+public record MarketingChoice(boolean agreed, Instant decidedAt, Source source) {
 
     /// Where a decision was made.
     public enum Source {

@@ -5,8 +5,8 @@ import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.AdvertisingChoice;
-import com.winemall.user.member.AdvertisingChoice.Source;
+import com.winemall.user.member.MarketingChoice;
+import com.winemall.user.member.MarketingChoice.Source;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEventPublisher;
 import com.winemall.user.member.MemberRepository;
@@ -17,14 +17,14 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Gives and withdraws the consent to advertising that article 50 of Korea's Network Act demands,
+/// Gives and withdraws the consent to marketing that article 50 of Korea's Network Act demands,
 /// and keeps its history. notification-service learns of each decision from the member's event, and
 /// confirms it by a mail.
 @Component
 @Transactional
-public class AdvertisingConsentService {
+public class MarketingConsentService {
 
-    private static final Logger log = LoggerFactory.getLogger(AdvertisingConsentService.class);
+    private static final Logger log = LoggerFactory.getLogger(MarketingConsentService.class);
 
     private final MemberRepository members;
     private final MemberEventPublisher events;
@@ -32,7 +32,7 @@ public class AdvertisingConsentService {
     private final IdGenerator ids;
     private final Clock clock;
 
-    AdvertisingConsentService(
+    MarketingConsentService(
             MemberRepository members,
             MemberEventPublisher events,
             ConsentEntryRepository entries,
@@ -54,11 +54,11 @@ public class AdvertisingConsentService {
     public void decide(Member member, boolean agreed, Source source) {
         if (agreed && member.isKnownMinor()) {
             throw new ProblemException(
-                    UserProblem.UNDER_AGE, "Pass the age check before you agree to advertising");
+                    UserProblem.UNDER_AGE, "Pass the age check before you agree to marketing");
         }
         boolean isFirstRefusal =
-                !agreed && source != Source.SIGN_UP && member.advertising() == null;
-        if (member.agreesToAdvertising() == agreed && !isFirstRefusal) {
+                !agreed && source != Source.SIGN_UP && member.marketing() == null;
+        if (member.agreesToMarketing() == agreed && !isFirstRefusal) {
             return;
         }
         store(member, agreed, source);
@@ -68,21 +68,21 @@ public class AdvertisingConsentService {
     /// agree again only after passing the check.
     public void excludeMinor(CustomerId id) {
         var member = members.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
-        var before = member.advertising();
+        var before = member.marketing();
         if (before == null || before.source() != Source.AGE_CHECK) {
             store(member, false, Source.AGE_CHECK);
         }
     }
 
     private void store(Member member, boolean agreed, Source source) {
-        member.decide(new AdvertisingChoice(agreed, clock.instant(), source));
+        member.decide(new MarketingChoice(agreed, clock.instant(), source));
         members.saveAndFlush(member);
         record(List.of(member));
         events.publishChange(member);
         log.atInfo()
                 .addKeyValue("customerId", member.id())
                 .addKeyValue("source", source)
-                .log(agreed ? "consent to advertising given" : "consent to advertising withdrawn");
+                .log(agreed ? "consent to marketing given" : "consent to marketing withdrawn");
     }
 
     /// Adds the latest decisions of these stored members to the history.
@@ -92,7 +92,7 @@ public class AdvertisingConsentService {
     }
 
     /// Returns a member's decisions, the latest first.
-    public List<AdvertisingChoice> history(CustomerId id) {
+    public List<MarketingChoice> history(CustomerId id) {
         return entries.findByCustomerIdOrderByNumberDesc(id.value()).stream()
                 .map(ConsentEntry::choice)
                 .toList();

@@ -6,7 +6,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.AdvertisingChoice.Source;
+import com.winemall.user.member.MarketingChoice.Source;
 import com.winemall.user.member.MemberRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -28,17 +28,17 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// A member's own decisions about advertising: in the account, and by the link in a mail.
+/// A member's own decisions about marketing: in the account, and by the link in a mail.
 @RestController
-class AdvertisingController {
+class MarketingController {
 
-    private static final String UNSUBSCRIBE = "/api/advertising/unsubscribe";
+    private static final String UNSUBSCRIBE = "/api/marketing/unsubscribe";
     private static final String TOKEN = "[\\w-]{1,100}";
 
     private final MemberRepository members;
-    private final AdvertisingConsentService consents;
+    private final MarketingConsentService consents;
 
-    AdvertisingController(MemberRepository members, AdvertisingConsentService consents) {
+    MarketingController(MemberRepository members, MarketingConsentService consents) {
         this.members = members;
         this.consents = consents;
     }
@@ -53,9 +53,9 @@ class AdvertisingController {
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("403 UNDER_AGE")
-    @PutMapping("/api/users/me/advertising")
+    @PutMapping("/api/users/me/marketing")
     @Transactional
-    Profile decideOnAdvertising(Caller caller, @Valid @RequestBody AdvertisingWish body) {
+    Profile decideOnMarketing(Caller caller, @Valid @RequestBody MarketingConsentChange body) {
         var member =
                 members.findLockedById(caller.id().value())
                         .orElseThrow(AccountDeletedException::new);
@@ -73,7 +73,7 @@ class AdvertisingController {
     @ProblemCodes("400 INVALID_LINK")
     @GetMapping(UNSUBSCRIBE)
     @ApiResponse(responseCode = "303", content = @Content)
-    ResponseEntity<Void> askToEndAdvertising(
+    ResponseEntity<Void> askToEndMarketing(
             @RequestParam(required = false) @Nullable String token) {
         return ResponseEntity.status(HttpStatus.SEE_OTHER)
                 .location(URI.create("/unsubscribe?token=" + wellFormed(token)))
@@ -98,10 +98,10 @@ class AdvertisingController {
     @PostMapping(UNSUBSCRIBE)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @Transactional
-    void endAdvertising(@RequestParam(required = false) @Nullable String token) {
+    void endMarketing(@RequestParam(required = false) @Nullable String token) {
         var member =
                 members.findLockedByUnsubscribeToken(wellFormed(token))
-                        .orElseThrow(AdvertisingController::invalidLink);
+                        .orElseThrow(MarketingController::invalidLink);
         consents.decide(member, false, Source.LINK);
     }
 
@@ -115,11 +115,11 @@ class AdvertisingController {
     private static ProblemException invalidLink() {
         return new ProblemException(
                 UserProblem.INVALID_LINK,
-                "Copy the whole link from the email. A deleted account gets no advertising");
+                "Copy the whole link from the email. A deleted account gets no marketing");
     }
 
     /// A marketing consent update.
     ///
     /// @param agreed true to give consent, false to withdraw it
-    record AdvertisingWish(@NotNull Boolean agreed) {}
+    record MarketingConsentChange(@NotNull Boolean agreed) {}
 }

@@ -3,18 +3,18 @@ import { Change } from "../../common/Change";
 import { date } from "../../common/format";
 import type { Member } from "../../common/member";
 import { call } from "../../common/session";
-import { advertisingTexts as text } from "../../messages/later";
+import { marketingTexts as text } from "../../messages/later";
 
 /**
- * The checkbox for the consent to advertising, which has to be given separately. It starts ticked
+ * The checkbox for the consent to marketing, which has to be given separately. It starts ticked
  * only if the customer has already consented.
  */
-export function AdvertisingConsent({ isGiven = false }: { isGiven?: boolean }) {
+export function MarketingConsent({ isGiven = false }: { isGiven?: boolean }) {
   const id = useId();
   return (
     <div class="field">
       <label class="check">
-        <input type="checkbox" name="advertising" defaultChecked={isGiven} aria-describedby={id} />
+        <input type="checkbox" name="marketing" defaultChecked={isGiven} aria-describedby={id} />
         <span>{text.consent}</span>
       </label>
       <p class="hint" id={id}>
@@ -25,21 +25,21 @@ export function AdvertisingConsent({ isGiven = false }: { isGiven?: boolean }) {
 }
 
 /** The account's form that gives or withdraws the consent. */
-export function Advertising({ of: member, reload }: { of: Member; reload: () => Promise<void> }) {
-  const since = member.advertisingConsentAt;
+export function Marketing({ of: member, reload }: { of: Member; reload: () => Promise<void> }) {
+  const since = member.marketingConsentAt;
   return (
     <Change
       title={text.title}
       state={since ? text.subscribed : text.notSubscribed}
       button={text.save}
       done={text.saved}
-      action={async ({ advertising }) => {
-        await call("PUT", "/api/users/me/advertising", { body: { agreed: !!advertising } });
+      action={async ({ marketing }) => {
+        await call("PUT", "/api/users/me/marketing", { body: { agreed: !!marketing } });
         await reload();
       }}
     >
       <p>{since ? text.agreedOn({ day: date(since) }) : text.notAgreed}</p>
-      <AdvertisingConsent isGiven={!!since} />
+      <MarketingConsent isGiven={!!since} />
     </Change>
   );
 }
