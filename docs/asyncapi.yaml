@@ -317,7 +317,7 @@ channels:
         topic: orchestrator.replies
   user.events:
     address: user.events
-    summary: Member events.
+    summary: User events.
     description: "Key: customerId. From user-service to notification-service, order-service, coupon-service."
     messages:
       CustomerRegistered:
@@ -5965,7 +5965,7 @@ components:
             couponCode: K7QW-3MXP-9TRE
     CouponAssigned:
       name: CouponAssigned
-      description: "A member received a coupon, at once or after waiting on the waitlist."
+      description: "A user received a coupon, at once or after waiting on the waitlist."
       headers:
         type: object
         properties:
@@ -6025,7 +6025,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     CouponQueued:
       name: CouponQueued
-      description: A member is on the waitlist for a coupon.
+      description: A user is on the waitlist for a coupon.
       headers:
         type: object
         properties:
@@ -6056,7 +6056,7 @@ components:
             description: the 1-based waitlist position
           campaignName:
             type: string
-            description: "the campaign name; present only when the member has just joined, not when the waitlist has moved"
+            description: "the campaign name; present only when the user has just joined, not when the waitlist has moved"
           at:
             type: string
             format: date-time
@@ -6085,7 +6085,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     CouponQueueLeft:
       name: CouponQueueLeft
-      description: A member has left the waitlist without a coupon.
+      description: A user has left the waitlist without a coupon.
       headers:
         type: object
         properties:
@@ -6115,7 +6115,7 @@ components:
             type: string
           closed:
             type: boolean
-            description: whether the campaign ended; otherwise the member left
+            description: whether the campaign ended; otherwise the user left
           at:
             type: string
             format: date-time
@@ -6689,7 +6689,7 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
     CustomerRegistered:
       name: CustomerRegistered
-      description: A member registered.
+      description: A user registered.
       headers:
         type: object
         properties:
@@ -6707,7 +6707,7 @@ components:
           - name
           - locale
           - at
-          - membership
+          - accountState
         properties:
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -6720,12 +6720,12 @@ components:
             type: string
           locale:
             type: string
-            description: "the language of the member's emails, such as `ko` or `en`"
+            description: "the language of the user's emails, such as `ko` or `en`"
           at:
             type: string
             format: date-time
-          membership:
-            $ref: "#/components/schemas/Membership"
+          accountState:
+            $ref: "#/components/schemas/AccountState"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6742,7 +6742,7 @@ components:
             name: 김소믈리에
             locale: ko
             at: "2026-01-02T03:04:05.006007Z"
-            membership:
+            accountState:
               groups:
                 - "0199a0b0-0000-7000-8000-000000000090"
               unclaimed: true
@@ -6754,7 +6754,7 @@ components:
                 unsubscribeToken: unsubscribeToken
     CustomerChanged:
       name: CustomerChanged
-      description: "A member's address, name, language or membership has changed."
+      description: "A user's address, name, language or account state has changed."
       headers:
         type: object
         properties:
@@ -6772,7 +6772,7 @@ components:
           - name
           - locale
           - at
-          - membership
+          - accountState
         properties:
           customerId:
             $ref: "#/components/schemas/CustomerId"
@@ -6788,8 +6788,8 @@ components:
           at:
             type: string
             format: date-time
-          membership:
-            $ref: "#/components/schemas/Membership"
+          accountState:
+            $ref: "#/components/schemas/AccountState"
           byStaff:
             type: boolean
             description: true if a staff member or an API key made the change; otherwise absent
@@ -6809,7 +6809,7 @@ components:
             name: Kim Sommelier
             locale: en
             at: "2026-01-02T03:04:05.006007Z"
-            membership:
+            accountState:
               groups: []
               unclaimed: false
               unconfirmed: false
@@ -6821,7 +6821,7 @@ components:
             name: Kim Sommelier
             locale: en
             at: "2026-01-02T03:04:05.006007Z"
-            membership:
+            accountState:
               groups: []
               unclaimed: false
               unconfirmed: false
@@ -6834,7 +6834,7 @@ components:
             name: Kim Sommelier
             locale: en
             at: "2026-01-02T03:04:05.006007Z"
-            membership:
+            accountState:
               groups: []
               unclaimed: false
               unconfirmed: false
@@ -6847,14 +6847,14 @@ components:
             name: Kim Sommelier
             locale: en
             at: "2026-01-02T03:04:05.006007Z"
-            membership:
+            accountState:
               groups: []
               unclaimed: false
               unconfirmed: false
             byStaff: true
     CustomerBecameVip:
       name: CustomerBecameVip
-      description: A member became a VIP by a paid order of 100 bottles or more.
+      description: A user became a VIP by a paid order of 100 bottles or more.
       headers:
         type: object
         properties:
@@ -6897,7 +6897,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     CustomerLeft:
       name: CustomerLeft
-      description: A member's account was deleted. Delete their personal data.
+      description: A user's account was deleted. Delete their personal data.
       headers:
         type: object
         properties:
@@ -6963,7 +6963,7 @@ components:
             sendConfirmation: true
     EmailConfirmationRequested:
       name: EmailConfirmationRequested
-      description: "A member has to confirm an email address: the one they signed up with, or a new one."
+      description: "A user has to confirm an email address: the one they signed up with, or a new one."
       headers:
         type: object
         properties:
@@ -7028,7 +7028,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     PasswordResetRequested:
       name: PasswordResetRequested
-      description: A member requested a password reset.
+      description: A user requested a password reset.
       headers:
         type: object
         properties:
@@ -7189,7 +7189,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     StaffInvited:
       name: StaffInvited
-      description: A member is invited to join the shop's staff.
+      description: A user is invited to join the shop's staff.
       headers:
         type: object
         properties:
@@ -7241,7 +7241,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     PasskeyAdded:
       name: PasskeyAdded
-      description: "A passkey was added to a member's account. The email links to the page that resets the password, and needs no token."
+      description: "A passkey was added to a user's account. The email links to the page that resets the password, and needs no token."
       headers:
         type: object
         properties:
@@ -7317,17 +7317,17 @@ components:
             type: array
             items:
               type: string
-            description: "the names of the keys, or the address of the member, that the change is about"
+            description: "the names of the keys, or the address of the user, that the change is about"
           roles:
             type: array
             items:
               type: string
-            description: the roles granted to the API key or member
+            description: the roles granted to the API key or user
           formerAdministrator:
             title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
-            description: "the member whom the change is about, if that member was an administrator before it. That member is notified as well."
+            description: "the user whom the change is about, if that user was an administrator before it. That user is notified as well."
           at:
             type: string
             format: date-time
@@ -7455,7 +7455,7 @@ components:
         unsubscribeToken:
           type: string
           description: "the token for the link `/api/marketing/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
-      description: A member's latest email marketing consent decision.
+      description: A user's latest email marketing consent decision.
     CampaignId:
       title: CampaignId
       type: string
@@ -7502,7 +7502,7 @@ components:
     CouponCode:
       title: CouponCode
       type: string
-      description: "The code of a member's own coupon, or a discount code that any customer can use."
+      description: "The code of a user's own coupon, or a discount code that any customer can use."
     CouponProblem:
       title: CouponProblem
       type: string
@@ -7523,7 +7523,7 @@ components:
       title: CustomerId
       type: string
       format: uuid
-      description: "Identifies a member. Not an email address, because those change."
+      description: "Identifies a user. Not an email address, because those change."
     DeliveryPrice:
       title: DeliveryPrice
       type: object
@@ -7600,8 +7600,8 @@ components:
       additionalProperties:
         type: string
       description: "A localised text, keyed by language code. It always contains `en`, the fallback for missing translations."
-    Membership:
-      title: Membership
+    AccountState:
+      title: AccountState
       type: object
       required:
         - groups
@@ -7612,25 +7612,25 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/CustomerGroupId"
-          description: the merchant's groups that the member is in
+          description: the merchant's groups that the user is in
         unclaimed:
           type: boolean
           description: "true if the merchant has imported the account, and its owner has not claimed it"
         unconfirmed:
           type: boolean
-          description: true if the member signed up with the address and has not confirmed it
+          description: true if the user signed up with the address and has not confirmed it
         marketing:
           title: MarketingDecision
           allOf:
             - $ref: "#/components/schemas/MarketingDecision"
-          description: "the marketing consent; absent if the member has not decided, or has yet to confirm their address"
+          description: "the marketing consent; absent if the user has not decided, or has yet to confirm their address"
         minor:
           type: boolean
           description: true if the age check has found a minor and has not been passed since; otherwise absent
         blocked:
           type: boolean
           description: true if staff have blocked the account; otherwise absent
-      description: The account state that determines which emails a member receives and whether they can log in.
+      description: The account state that determines which emails a user receives and whether they can log in.
     NewBankAccount:
       title: NewBankAccount
       type: object

@@ -31,7 +31,7 @@ info:
 
     ## Conventions
 
-    Amounts are integers in minor units of the shop's currency. Each operation lists its roles, and the caller needs one of them. Every member has the role `CUSTOMER`, and no API key has it. `docs/http-api.md` covers pagination, rate limits and idempotency.
+    Amounts are integers in minor units of the shop's currency. Each operation lists its roles, and the caller needs one of them. Every user has the role `CUSTOMER`, and no API key has it. `docs/http-api.md` covers pagination, rate limits and idempotency.
 
     Errors are RFC 9457 problem details. Besides its own problem codes, every operation can return 400 `INVALID_REQUEST`; 401 `UNAUTHENTICATED`; 403 `FORBIDDEN`; 405 `METHOD_NOT_ALLOWED`; 406 `NOT_ACCEPTABLE`; 408 `REQUEST_TIMEOUT`; 413 `PAYLOAD_TOO_LARGE`; 415 `UNSUPPORTED_MEDIA_TYPE`; 429 `TOO_MANY_REQUESTS`; 500 `INTERNAL_ERROR`; 503 `SERVICE_UNAVAILABLE`.
   license:
@@ -2639,7 +2639,7 @@ paths:
   /api/customer-groups/{id}:
     delete:
       description: |-
-        Member accounts are kept. A sale tier that refers to the deleted group matches no customers.
+        User accounts are kept. A sale tier that refers to the deleted group matches no customers.
 
         **Roles:** `ADMIN`.
 
@@ -14591,7 +14591,7 @@ paths:
         Returns a list with the matching user, or an empty list.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
-      operationId: memberFind
+      operationId: userFind
       parameters:
       - description: The exact email address.
         in: query
@@ -14612,7 +14612,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Find a user by email
       tags:
-      - Member
+      - User
       x-roles:
       - CELLAR
       - SUPPORT
@@ -14627,7 +14627,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `PASSWORD_TOO_COMMON`; 403 `PROOF_REQUIRED`; 409 `EMAIL_TAKEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
-      operationId: memberSignUp
+      operationId: userSignUp
       parameters:
       - description: A unique key that makes the request safe to retry.
         in: header
@@ -14659,7 +14659,7 @@ paths:
       security: []
       summary: Sign up
       tags:
-      - Member
+      - User
       x-problem-codes:
       - 400 PASSWORD_TOO_COMMON
       - 403 PROOF_REQUIRED
@@ -14674,7 +14674,7 @@ paths:
         **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`; 409 `EMAIL_TAKEN`.
-      operationId: memberConfirmEmail
+      operationId: userConfirmEmail
       requestBody:
         content:
           application/json:
@@ -14689,7 +14689,7 @@ paths:
       security: []
       summary: Confirm an email address
       tags:
-      - Member
+      - User
       x-problem-codes:
       - 400 INVALID_LINK
       - 409 EMAIL_TAKEN
@@ -14729,7 +14729,7 @@ paths:
         order-service builds `GET /api/customers/directory` from this endpoint and `POST /api/users/directory/entries`.
 
         **Roles:** `SUPPORT`, `ADMIN`.
-      operationId: directoryMatchingMembers
+      operationId: directoryMatchingUsers
       parameters:
       - description: The customer group ID to filter by.
         in: query
@@ -14785,7 +14785,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/MatchingMembers"
+                $ref: "#/components/schemas/MatchingUsers"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -14948,7 +14948,7 @@ paths:
         Returns the users that match up to 1,000 email addresses and 1,000 IDs.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
-      operationId: memberLookUp
+      operationId: userLookUp
       requestBody:
         content:
           application/json:
@@ -14968,7 +14968,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Look up users in bulk
       tags:
-      - Member
+      - User
       x-roles:
       - SUPPORT
       - ACCOUNTING
@@ -14981,7 +14981,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`; 409 `LAST_ADMINISTRATOR`; 429 `LOGIN_LOCKED`.
-      operationId: memberLeave
+      operationId: userLeave
       requestBody:
         content:
           application/json:
@@ -14995,7 +14995,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Delete your account
       tags:
-      - Member
+      - User
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 403 ACCOUNT_BLOCKED
@@ -15008,7 +15008,7 @@ paths:
         Returns the current user, including any marketing consent and group IDs.
 
         **Roles:** `CUSTOMER`.
-      operationId: memberOwn
+      operationId: userOwn
       responses:
         "200":
           content:
@@ -15020,7 +15020,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Retrieve your profile
       tags:
-      - Member
+      - User
       x-roles:
       - CUSTOMER
     patch:
@@ -15030,7 +15030,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 400 `PASSWORD_TOO_COMMON`; 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
-      operationId: memberUpdate
+      operationId: userUpdate
       requestBody:
         content:
           application/json:
@@ -15048,7 +15048,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Update your profile
       tags:
-      - Member
+      - User
       x-problem-codes:
       - 400 PASSWORD_TOO_COMMON
       - 401 BAD_CREDENTIALS
@@ -15093,7 +15093,7 @@ paths:
         Returns 429 after five requests in a day, or after ten links were sent to unconfirmed addresses of the same mailbox.
 
         **Roles:** `CUSTOMER`.
-      operationId: memberSendLinkAgain
+      operationId: userSendLinkAgain
       responses:
         "202":
           description: Accepted
@@ -15101,7 +15101,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Resend the confirmation email
       tags:
-      - Member
+      - User
       x-roles:
       - CUSTOMER
   /api/users/me/email:
@@ -15112,7 +15112,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`, `FRESH_LOGIN_REQUIRED`; 409 `EMAIL_TAKEN`; 429 `LOGIN_LOCKED`.
-      operationId: memberChangeEmail
+      operationId: userChangeEmail
       requestBody:
         content:
           application/json:
@@ -15126,7 +15126,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Request an email change
       tags:
-      - Member
+      - User
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 403 ACCOUNT_BLOCKED
@@ -15195,7 +15195,7 @@ paths:
         Returns sessions, newest first. `active` is false for ended or expired sessions, and `current` marks this request's session.
 
         **Roles:** `CUSTOMER`.
-      operationId: memberLogins
+      operationId: userLogins
       responses:
         "200":
           content:
@@ -15209,7 +15209,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: List your sessions
       tags:
-      - Member
+      - User
       x-roles:
       - CUSTOMER
   /api/users/me/logins/{id}:
@@ -15220,7 +15220,7 @@ paths:
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `FRESH_LOGIN_REQUIRED`; 404 `NOT_FOUND`; 429 `LOGIN_LOCKED`.
-      operationId: memberEndLogin
+      operationId: userEndLogin
       parameters:
       - description: The session ID.
         in: path
@@ -15242,7 +15242,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Revoke a session
       tags:
-      - Member
+      - User
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 403 FRESH_LOGIN_REQUIRED
@@ -15585,7 +15585,7 @@ paths:
         Returns up to 20 users whose name or email address contains every word of `q`.
 
         **Roles:** `SUPPORT`, `ADMIN`.
-      operationId: memberSearch
+      operationId: userSearch
       parameters:
       - description: The words that the name or email address must contain.
         in: query
@@ -15608,7 +15608,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Search users
       tags:
-      - Member
+      - User
       x-roles:
       - SUPPORT
       - ADMIN
@@ -15649,7 +15649,7 @@ paths:
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
-      operationId: memberOne
+      operationId: userOne
       parameters:
       - description: The user ID.
         in: path
@@ -15669,7 +15669,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Retrieve a user
       tags:
-      - Member
+      - User
       x-problem-codes:
       - 404 NOT_FOUND
       x-roles:
@@ -18449,7 +18449,7 @@ components:
           description: The validation error; absent if the row is valid.
           enum:
           - NO_ADDRESS
-          - NO_MEMBER
+          - NO_USER
           - NOT_CONFIRMED
           - REPEATED
           - NO_QUANTITY
@@ -20960,7 +20960,7 @@ components:
           - WINE
           - SALE
           - CAMPAIGN
-          - MEMBER
+          - USER
           - MAIL
           - ANNOUNCEMENT
           - REPLENISHMENT
@@ -23110,7 +23110,7 @@ components:
       required:
       - en
       - ko
-    MatchingMembers:
+    MatchingUsers:
       type: object
       description: The users that match a filter.
       properties:
@@ -27431,7 +27431,7 @@ components:
           description: Whether the email address is confirmed.
         grade:
           type: string
-          description: The membership grade.
+          description: The customer grade.
           enum:
           - STANDARD
           - VIP
@@ -28386,7 +28386,7 @@ components:
           type: string
           format: uuid
           description: The entry ID.
-        memberId:
+        userId:
           type: string
           format: uuid
           description: The ID of the affected user.
@@ -28404,7 +28404,7 @@ components:
       - changedBy
       - from
       - id
-      - memberId
+      - userId
       - to
     Round:
       type: object
@@ -32294,7 +32294,7 @@ x-tagGroups:
   - Key
 - name: Accounts
   tags:
-  - Member
+  - User
   - SecondFactor
   - Identification
   - Marketing

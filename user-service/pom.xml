@@ -9,7 +9,7 @@
 
   <artifactId>user-service</artifactId>
   <name>user-service</name>
-  <description>Members, login, tokens, VIP grade</description>
+  <description>Users, login, tokens, VIP grade</description>
 
   <dependencies>
     <dependency>

@@ -26,7 +26,7 @@ test("a button is not left busy by an unexpected error", async () => {
   await expect.poll(() => page.textContent).toBe("ready");
 });
 
-test("a member learns that the logout has failed", async () => {
+test("a user learns that the logout has failed", async () => {
   vi.stubGlobal("fetch", () => Promise.reject(new TypeError("offline")));
   const page = document.createElement("div");
   render(<LogOutButton class="button" label="Sign out" next="/" />, page);

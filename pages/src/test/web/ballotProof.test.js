@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { h, render } from "preact";
 import { act } from "preact/test-utils";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
-import { member } from "../../main/web/common/member";
+import { user } from "../../main/web/common/user";
 import { keepReceipt, keptReceipt } from "../../main/web/storefront/keptReceipt";
 import { ContradictedEntry } from "../../main/web/storefront/offer/ContradictedEntry";
 import { BallotProof } from "../../main/web/storefront/release/BallotProof";
@@ -319,7 +319,7 @@ async function check(ballot, receipt) {
   return page;
 }
 
-afterEach(() => member.set(undefined));
+afterEach(() => user.set(undefined));
 
 test("the page remembers the list that it saw before the round, and checks the draw", async () => {
   const ballot = publish();
@@ -352,7 +352,7 @@ test("the page is green only for the reader's own lot, if that takes part", asyn
 
   expect(await warningOf("")).toContain("Your entry was not checked");
   expect(await warningOf(ofExcluded.receipts[0])).toContain("we excluded it from the draw");
-  member.set({ id: "another" });
+  user.set({ id: "another" });
   expect(await warningOf(ballot.receipts[0])).toContain("it belongs to another account");
 });
 

@@ -2,8 +2,8 @@ import { render } from "preact";
 import { act } from "preact/test-utils";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { Order, Wine } from "../../main/web/common/api";
-import type { Member } from "../../main/web/common/member";
-import { remember } from "../../main/web/common/member";
+import type { User } from "../../main/web/common/user";
+import { remember } from "../../main/web/common/user";
 import { shop } from "../../main/web/common/shop";
 import { addToBasket, basket } from "../../main/web/storefront/basket/basket";
 import { setBasketOrder } from "../../main/web/storefront/basket/basketOrder";
@@ -53,7 +53,7 @@ const showBasket = () => act(() => render(<BasketPage />, root));
 const showWin = () =>
   act(() => render(<AwaitingPayment order={order} reload={async () => {}} />, root));
 const leave = () => act(() => render(null, root));
-const logIn = (id: string) => remember({ id, name: id } as Member);
+const logIn = (id: string) => remember({ id, name: id } as User);
 
 beforeEach(() => {
   vi.useFakeTimers();

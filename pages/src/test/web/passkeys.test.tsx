@@ -16,7 +16,7 @@ vi.mock("../../main/web/common/Failure", () => ({ Failure: () => null }));
 vi.mock("../../main/web/common/format", () => ({}));
 vi.mock("../../main/web/common/shop", () => ({ shop: { languages: ["en"] } }));
 
-test("the browser suggests passkeys again after the member has cancelled the button's request", async () => {
+test("the browser suggests passkeys again after the user has cancelled the button's request", async () => {
   localStorage.setItem("passkey", "used");
   vi.stubGlobal("PublicKeyCredential", { isConditionalMediationAvailable: async () => true });
   askForPasskey.mockRejectedValue(new Refused({ status: 0, code: "PASSKEY_NOT_USED" }));

@@ -6,7 +6,7 @@ import { away, Away, call } from "../../main/web/common/session";
 import { TurnNotice, useTurn } from "../../main/web/storefront/account/useTurn";
 
 const enter = vi.hoisted(() => vi.fn<() => Promise<void>>());
-vi.mock("../../main/web/common/member", () => ({ enter }));
+vi.mock("../../main/web/common/user", () => ({ enter }));
 vi.mock("../../main/web/messages/later", () => ({ loginTexts: { waiting: "Please wait" } }));
 
 const shop = vi.fn<() => Promise<Response>>();

@@ -22,7 +22,7 @@
 - name: Authentication
   tags: [Auth, Session, Provider, Passkey, ResetPassword, ClaimAccount, Key]
 - name: Accounts
-  tags: [Member, SecondFactor, Identification, Marketing]
+  tags: [User, SecondFactor, Identification, Marketing]
 - name: Inventory
   tags: [Stock, StockUpdate, Shortage, Replenishment, Delivery]
 - name: Product imports

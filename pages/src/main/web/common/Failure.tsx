@@ -1,7 +1,7 @@
 import { day, time } from "./format";
 import { fill, messages, type Message } from "../messages";
 import type { Problem } from "./session";
-import { adultCheck } from "./member";
+import { adultCheck } from "./user";
 import { ResendLink } from "./ResendLink";
 import { shop } from "./shop";
 

@@ -12,7 +12,7 @@ type Languages = { among?: Language[]; shown?: Language };
 type Props = Languages & {
   home: string;
   menu: ComponentChildren;
-  /** Shown at the end of the header, for example the name of the logged-in member. */
+  /** Shown at the end of the header, for example the name of the logged-in user. */
   end: ComponentChildren;
   children: ComponentChildren;
 };

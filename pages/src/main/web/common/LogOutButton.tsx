@@ -1,10 +1,10 @@
 import { Failure } from "./Failure";
-import { logOut } from "./member";
+import { logOut } from "./user";
 import { useAction } from "./useAction";
 
 type Props = { label: string; class: string; next: string };
 
-/** Ends the login and opens the page `next`. If that fails, the member is still logged in. */
+/** Ends the login and opens the page `next`. If that fails, the user is still logged in. */
 export function LogOutButton({ label, class: look, next }: Props) {
   const { isBusy, problem, run } = useAction();
   return (

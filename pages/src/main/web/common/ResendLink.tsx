@@ -3,7 +3,7 @@ import { messages } from "../messages";
 import { call } from "./session";
 import { useAction } from "./useAction";
 
-/** Sends the link that confirms the member's email address once more. */
+/** Sends the link that confirms the user's email address once more. */
 export function ResendLink() {
   const { isBusy, problem, run } = useAction();
   const [isSent, setSent] = useState(false);

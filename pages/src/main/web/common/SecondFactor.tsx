@@ -4,7 +4,7 @@ import type { Api } from "./api";
 import { accountTexts } from "../messages/later";
 import { Change } from "./Change";
 import { Field, type Fields } from "./Field";
-import { logOut } from "./member";
+import { logOut } from "./user";
 import { call, refresh } from "./session";
 import { useLoaded } from "./useLoaded";
 import { CurrentPassword } from "./CurrentPassword";
@@ -21,7 +21,7 @@ type Props = {
   onConfirmed?: () => void;
 };
 
-/** Members protect their accounts with the codes of an app on their phone. */
+/** Users protect their accounts with the codes of an app on their phone. */
 export function SecondFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
   const { data, reload } = useLoaded(OWN);
   const [enrolment, setEnrolment] = useState<Enrolment>();

@@ -27,7 +27,7 @@ export const language = wanted.find((it) => languages.includes(it)) ?? languages
 
 document.documentElement.lang = language;
 
-/** The language as a member's `locale`. The API accepts each language that the services have. */
+/** The language as a user's `locale`. The API accepts each language that the services have. */
 export const locale = language as Api["Profile"]["locale"];
 
 /** Chooses the language. The choice takes effect when the next page is loaded. */

@@ -153,10 +153,10 @@ async function connect() {
   // If the token cannot be refreshed, the gateway refuses the connection, and the usual retry
   // follows.
   await refreshIfExpired();
-  const isMember = isLoggedIn();
-  if (socket || document.hidden || !listeners.size || !(isMember || watchers.size)) return;
+  const isUser = isLoggedIn();
+  if (socket || document.hidden || !listeners.size || !(isUser || watchers.size)) return;
   clearTimeout(timer);
-  const opened = (socket = new WebSocket(isMember ? "/api/orders/live" : "/api/live"));
+  const opened = (socket = new WebSocket(isUser ? "/api/orders/live" : "/api/live"));
   opened.onopen = () => {
     retries = 0;
     sendWatched();
@@ -202,4 +202,4 @@ document.addEventListener("visibilitychange", reconnect);
 addEventListener("online", reconnect);
 // When another window logs in or out, this connection still has the earlier login and must be
 // replaced.
-addEventListener("storage", ({ key }) => key === "member" && reconnect());
+addEventListener("storage", ({ key }) => key === "user" && reconnect());

@@ -1,9 +1,9 @@
 import type { Sale } from "./api";
 import { now } from "./clock";
-import { member } from "./member";
+import { user } from "./user";
 
 function ownAmong(tiers: Sale["tiers"] = []) {
-  const { grade = "STANDARD", groups } = member.get() ?? {};
+  const { grade = "STANDARD", groups } = user.get() ?? {};
   return tiers.filter((tier) =>
     tier.groupId ? groups?.includes(tier.groupId) : !tier.grade || tier.grade === grade,
   );

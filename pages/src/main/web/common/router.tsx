@@ -67,7 +67,7 @@ export function inShop(then: string | null) {
 }
 
 /**
- * Loads a new document from the server, so that no data of the previous member survives a login or
+ * Loads a new document from the server, so that no data of the previous user survives a login or
  * logout.
  */
 export function load(to: string) {

@@ -898,17 +898,17 @@ export interface paths {
         get: operations["todayToday"];
     };
     "/api/users": {
-        get: operations["memberFind"];
-        post: operations["memberSignUp"];
+        get: operations["userFind"];
+        post: operations["userSignUp"];
     };
     "/api/users/confirmations": {
-        post: operations["memberConfirmEmail"];
+        post: operations["userConfirmEmail"];
     };
     "/api/users/directory/entries": {
         post: operations["directoryDirectoryEntries"];
     };
     "/api/users/directory/ids": {
-        get: operations["directoryMatchingMembers"];
+        get: operations["directoryMatchingUsers"];
     };
     "/api/users/imports": {
         post: operations["customerImportImportCustomers"];
@@ -917,31 +917,31 @@ export interface paths {
         post: operations["customerImportCustomerColumns"];
     };
     "/api/users/lookups": {
-        post: operations["memberLookUp"];
+        post: operations["userLookUp"];
     };
     "/api/users/me": {
-        get: operations["memberOwn"];
-        delete: operations["memberLeave"];
-        patch: operations["memberUpdate"];
+        get: operations["userOwn"];
+        delete: operations["userLeave"];
+        patch: operations["userUpdate"];
     };
     "/api/users/me/marketing": {
         put: operations["marketingDecideOnMarketing"];
     };
     "/api/users/me/confirmations": {
-        post: operations["memberSendLinkAgain"];
+        post: operations["userSendLinkAgain"];
     };
     "/api/users/me/email": {
-        post: operations["memberChangeEmail"];
+        post: operations["userChangeEmail"];
     };
     "/api/users/me/identification": {
         get: operations["identificationWindow"];
         post: operations["identificationIdentify"];
     };
     "/api/users/me/logins": {
-        get: operations["memberLogins"];
+        get: operations["userLogins"];
     };
     "/api/users/me/logins/{id}": {
-        delete: operations["memberEndLogin"];
+        delete: operations["userEndLogin"];
     };
     "/api/users/me/passkeys": {
         get: operations["passkeyList"];
@@ -971,10 +971,10 @@ export interface paths {
         post: operations["secondFactorConfirm"];
     };
     "/api/users/search": {
-        get: operations["memberSearch"];
+        get: operations["userSearch"];
     };
     "/api/users/{id}": {
-        get: operations["memberOne"];
+        get: operations["userOne"];
         delete: operations["customerRecordDeleteUnclaimed"];
     };
     "/api/users/{id}/marketing-consent": {
@@ -1487,7 +1487,7 @@ export interface components {
         CheckedRow: {
             customerId?: string;
             email: string;
-            fault?: "NO_ADDRESS" | "NO_MEMBER" | "NOT_CONFIRMED" | "REPEATED" | "NO_QUANTITY";
+            fault?: "NO_ADDRESS" | "NO_USER" | "NOT_CONFIRMED" | "REPEATED" | "NO_QUANTITY";
             name?: string;
             quantities?: number[];
             quantity?: number;
@@ -2071,7 +2071,7 @@ export interface components {
             ruleId: string;
             status: "OPEN" | "ACKNOWLEDGED" | "RESOLVED";
             subject: string;
-            subjectKind: "ORDER" | "WINE" | "SALE" | "CAMPAIGN" | "MEMBER" | "MAIL" | "ANNOUNCEMENT" | "REPLENISHMENT" | "SERVICE";
+            subjectKind: "ORDER" | "WINE" | "SALE" | "CAMPAIGN" | "USER" | "MAIL" | "ANNOUNCEMENT" | "REPLENISHMENT" | "SERVICE";
             title: components["schemas"]["LocalizedText"];
         };
         Findings: {
@@ -2552,7 +2552,7 @@ export interface components {
             fr?: string;
             ko: string;
         };
-        MatchingMembers: {
+        MatchingUsers: {
             ids: string[];
             total: number;
         };
@@ -3718,7 +3718,7 @@ export interface components {
             email?: string;
             from: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
             id: string;
-            memberId: string;
+            userId: string;
             to: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
         };
         Round: {
@@ -10026,7 +10026,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberFind: {
+    userFind: {
         parameters: {
             query: {
                 email: string;
@@ -10041,7 +10041,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberSignUp: {
+    userSignUp: {
         parameters: {
             header?: {
                 "Idempotency-Key"?: string;
@@ -10061,7 +10061,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberConfirmEmail: {
+    userConfirmEmail: {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["Confirmation"];
@@ -10088,7 +10088,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    directoryMatchingMembers: {
+    directoryMatchingUsers: {
         parameters: {
             query?: {
                 group?: string | null;
@@ -10101,7 +10101,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["MatchingMembers"];
+                    "application/json": components["schemas"]["MatchingUsers"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -10154,7 +10154,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberLookUp: {
+    userLookUp: {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["Lookup"];
@@ -10169,7 +10169,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberOwn: {
+    userOwn: {
         responses: {
             200: {
                 content: {
@@ -10179,7 +10179,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberLeave: {
+    userLeave: {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["Leave"];
@@ -10191,7 +10191,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberUpdate: {
+    userUpdate: {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["UpdateProfile"];
@@ -10221,14 +10221,14 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberSendLinkAgain: {
+    userSendLinkAgain: {
         responses: {
             202: {
             };
             default: components["responses"]["Problem"];
         };
     };
-    memberChangeEmail: {
+    userChangeEmail: {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["ChangeEmail"];
@@ -10265,7 +10265,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberLogins: {
+    userLogins: {
         responses: {
             200: {
                 content: {
@@ -10275,7 +10275,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberEndLogin: {
+    userEndLogin: {
         parameters: {
             path: {
                 id: string;
@@ -10438,7 +10438,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberSearch: {
+    userSearch: {
         parameters: {
             query: {
                 q: string;
@@ -10453,7 +10453,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    memberOne: {
+    userOne: {
         parameters: {
             path: {
                 id: string;

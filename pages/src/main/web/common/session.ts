@@ -88,7 +88,7 @@ const REFRESH_KEY = "once:refresh";
 let refreshFailure: Away | undefined;
 
 /**
- * Gets a new access token with the member's current rights. All tabs share one lock, because a
+ * Gets a new access token with the user's current rights. All tabs share one lock, because a
  * refresh token can be used only once.
  *
  * A failure is returned and not thrown, because much works without a new token. The request is then
@@ -138,7 +138,7 @@ async function send(method: string, path: string, init?: RequestInit): Promise<R
   }
 }
 
-/** Asks the member to log in again, and tells whether they have. Only the console has this. */
+/** Asks the user to log in again, and tells whether they have. Only the console has this. */
 export const stepUp: { ask?: () => Promise<boolean> } = {};
 
 /** Whether the request needs a recent login (RFC 9470), which a refresh does not give. */
@@ -147,7 +147,7 @@ const needsStepUp = (response: Response) =>
 
 /**
  * Whether a request may succeed with a new access token. That is so if the current token has
- * expired, or was issued before the member confirmed the address or passed the age check, perhaps
+ * expired, or was issued before the user confirmed the address or passed the age check, perhaps
  * on another device.
  */
 async function isOutdated(response: Response) {
@@ -197,7 +197,7 @@ async function callForFile(method: string, path: string, options: Call): Promise
   let response = await send(method, path, init);
   if (seen !== undefined && !path.startsWith("/api/session") && (await isOutdated(response))) {
     const failure = await refresh(seen);
-    // The member is still logged in, so the refusal must not lead to the sign-in page.
+    // The user is still logged in, so the refusal must not lead to the sign-in page.
     if (failure) {
       away.set(true);
       throw failure;

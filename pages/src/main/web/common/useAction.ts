@@ -1,6 +1,6 @@
 import { useRef, useState } from "preact/hooks";
 import { problemOf, type Problem } from "./session";
-import { logInFirst } from "./member";
+import { logInFirst } from "./user";
 
 /** Runs the action of a button, one at a time, and keeps its error. */
 export function useAction() {

@@ -1,7 +1,7 @@
-/** The two ceremonies of WebAuthn, between the shop's API and the member's device. */
+/** The two ceremonies of WebAuthn, between the shop's API and the user's device. */
 
 import type { Api } from "./api";
-import type { Member } from "./member";
+import type { User } from "./user";
 import { call, Refused } from "./session";
 import { shop } from "./shop";
 
@@ -10,7 +10,7 @@ export const canUsePasskeys = () => "PublicKeyCredential" in window;
 
 /** Lets the device make a passkey, unless it holds one of the `existing` ones. */
 export async function addPasskey(
-  member: Member,
+  user: User,
   name: string,
   proof: Api["PasskeyProof"],
   existing: Api["Passkey"][],
@@ -25,7 +25,7 @@ export async function addPasskey(
       publicKey: {
         challenge: new TextEncoder().encode(challenge),
         rp: { id: rpId, name: shop.shopName },
-        user: { id: decode(userHandle), name: member.email, displayName: member.name },
+        user: { id: decode(userHandle), name: user.email, displayName: user.name },
         pubKeyCredParams: algorithms.map((alg) => ({ type: "public-key", alg })),
         excludeCredentials: existing.map((it) => ({
           type: "public-key",
@@ -49,7 +49,7 @@ export async function addPasskey(
   });
 }
 
-/** Lets the member choose a passkey, and returns its answer to a new challenge. */
+/** Lets the user choose a passkey, and returns its answer to a new challenge. */
 export async function askForPasskey(
   options: CredentialRequestOptions = {},
 ): Promise<Api["PasskeyAssertion"]> {
@@ -74,7 +74,7 @@ export async function askForPasskey(
   };
 }
 
-/** Browsers do not tell a page whether the member has cancelled or has no passkey. */
+/** Browsers do not tell a page whether the user has cancelled or has no passkey. */
 async function fromDevice<Answer>(asked: Promise<Credential | null>) {
   try {
     return (await asked) as Credential & { response: Answer };

@@ -5,7 +5,7 @@ import { fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
 import { Frame } from "../common/Frame";
 import { LogOutButton } from "../common/LogOutButton";
-import { logInFirst } from "../common/member";
+import { logInFirst } from "../common/user";
 import { Page } from "../common/Page";
 import { go } from "../common/router";
 import { SecondFactor } from "../common/SecondFactor";

@@ -16,7 +16,7 @@ const groupOf = (area: Area | undefined) => area && GROUPS.find((it) => areasIn(
 const tabsOf = (group: Group) => areasIn(group).filter((area) => may(area) && !OPENED_FROM[area]);
 
 /**
- * Links to the first tab of each group that the member's role can use. A wide screen shows the menu
+ * Links to the first tab of each group that the user's role can use. A wide screen shows the menu
  * beside the page, and a narrow screen folds it behind a button.
  */
 export function Menu({ current }: Props) {
@@ -49,7 +49,7 @@ export function Menu({ current }: Props) {
   );
 }
 
-/** Links to the areas of the current group, if the member's role can use more than one. */
+/** Links to the areas of the current group, if the user's role can use more than one. */
 export function Tabs({ current }: Props) {
   const offered = useLoaded("/api/fulfilment").data;
   const group = groupOf(current);

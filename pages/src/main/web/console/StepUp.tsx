@@ -2,7 +2,7 @@ import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { CurrentPassword } from "../common/CurrentPassword";
 import { Failure } from "../common/Failure";
 import { fieldsOf } from "../common/Field";
-import { remember, type Member } from "../common/member";
+import { remember, type User } from "../common/user";
 import { Code } from "../common/SecondFactor";
 import { call, get, stepUp } from "../common/session";
 import { useAction } from "../common/useAction";
@@ -11,7 +11,7 @@ import { askForPasskey, canUsePasskeys } from "../common/webAuthn";
 import { passkeyTexts } from "../messages/later";
 import { text } from "./text";
 
-type Props = { of: Member; needsCode: boolean };
+type Props = { of: User; needsCode: boolean };
 
 type Answer = (hasLoggedIn: boolean) => void;
 
@@ -26,7 +26,7 @@ export function StepUp(props: Props) {
   return waiting.length > 0 ? <LoginDialog {...props} onClose={answerAll} /> : null;
 }
 
-function LoginDialog({ of: member, needsCode, onClose }: Props & { onClose: Answer }) {
+function LoginDialog({ of: user, needsCode, onClose }: Props & { onClose: Answer }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
   const { isBusy, problem, run } = useAction();
@@ -42,7 +42,7 @@ function LoginDialog({ of: member, needsCode, onClose }: Props & { onClose: Answ
   const logInWithPasskey = async () => {
     await call("POST", "/api/session/passkey", { body: await askForPasskey() });
     const owner = await get("/api/users/me");
-    if (owner.id === member.id) return dialog.current!.close("loggedIn");
+    if (owner.id === user.id) return dialog.current!.close("loggedIn");
     // The device has offered the passkey of another account, which has not asked for the change.
     remember(owner);
     location.reload();
@@ -57,7 +57,7 @@ function LoginDialog({ of: member, needsCode, onClose }: Props & { onClose: Answ
         <h2 id={id}>{text.stepUp.title}</h2>
         <p>{text.stepUp.detail}</p>
         {/* Password managers choose the account by this field. */}
-        <input name="email" autocomplete="username" value={member.email} hidden />
+        <input name="email" autocomplete="username" value={user.email} hidden />
         <CurrentPassword name="password" />
         {needsCode && <Code />}
         <Failure of={problem} />

@@ -49,7 +49,7 @@ export function TodayPage() {
   );
 }
 
-/** Leads to the work that the member's role does most. */
+/** Leads to the work that the user's role does most. */
 function MainAction() {
   const [href, label] = may("sales")
     ? [paths.newSale, text.planSale]
@@ -116,7 +116,7 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
   </Section>
 );
 
-/** Lists what is waiting for a decision by staff, limited to what this member's role can decide. */
+/** Lists what is waiting for a decision by staff, limited to what this user's role can decide. */
 function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   const pace = every(15_000);
   const returns = useLoaded(apiPath("/api/withdrawals", { awaited: true, size: 1 }), pace);

@@ -1,5 +1,5 @@
 import type { Order } from "../common/api";
-import type { Member, Role } from "../common/member";
+import type { User, Role } from "../common/user";
 import { createStore } from "../common/store";
 import roles from "./roles.json";
 
@@ -90,7 +90,7 @@ export const areasOf = (role: Role) =>
   GROUPS.flatMap(areasIn).filter((area) => allows(role, NEEDS[area]));
 
 /** The logged-in member of staff. */
-export const staff = createStore<Member | undefined>(undefined);
+export const staff = createStore<User | undefined>(undefined);
 
 export const has = (role: Role) => staff.get()?.role === "ADMIN" || staff.get()?.role === role;
 
@@ -101,5 +101,5 @@ export const may = (area: Area) => mayCall(...NEEDS[area]);
 /** Only administrators may handle their own orders. The API leaves the customer out of these. */
 export const isBarredFrom = (order: Order) => !has("ADMIN") && !order.customerId;
 
-/** Whether the member sees orders and payments without the buttons that change them. */
+/** Whether the user sees orders and payments without the buttons that change them. */
 export const onlyReads = () => staff.get()?.role === "ACCOUNTING";

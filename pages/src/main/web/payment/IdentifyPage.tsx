@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { messages } from "../messages";
 import { adultCheckTexts } from "../messages/later";
 import { Failure } from "../common/Failure";
-import { remember } from "../common/member";
+import { remember } from "../common/user";
 import { Page } from "../common/Page";
 import { inShop } from "../common/router";
 import { call, get, refresh } from "../common/session";

@@ -93,17 +93,17 @@ async function prepare(id: string, card: HTMLElement): Promise<Prepared> {
   if (session.parameters?.provider === "STRIPE") {
     return { amount, pay: await withProvider(() => prepareStripe(session, card)) };
   }
-  const [member, order] = await Promise.all([
+  const [user, order] = await Promise.all([
     get("/api/users/me"),
     get(apiPath("/api/orders/{id}", { id })),
   ]);
   return {
     amount,
-    pay: await withProvider(() => preparePortOne(id, session, member)),
+    pay: await withProvider(() => preparePortOne(id, session, user)),
     opensWindow: true,
     payer: {
-      fullName: member.name,
-      email: member.email,
+      fullName: user.name,
+      email: user.email,
       phone: order.fulfilment?.address?.phone ?? "",
     },
   };

@@ -1,7 +1,7 @@
 import type Sdk from "@portone/browser-sdk/v2";
 import type { CashReceiptType, PaymentRequest } from "@portone/browser-sdk/v2";
 import type { PaymentSession } from "../common/api";
-import type { Member } from "../common/member";
+import type { User } from "../common/user";
 import { shop } from "../common/shop";
 import { loadScript, type Pay } from "./script";
 
@@ -17,7 +17,7 @@ declare const PortOne: typeof Sdk;
 const load = async () => void (typeof PortOne === "undefined" && (await loadScript(SCRIPT)));
 
 /**
- * Opens PortOne's window in which a member is identified.
+ * Opens PortOne's window in which a user is identified.
  *
  * @returns what went wrong before the window opened
  */
@@ -28,7 +28,7 @@ export async function openIdentification(parameters: Record<string, string>) {
     storeId: parameters.storeId!,
     channelKey: parameters.channelKey!,
     identityVerificationId: parameters.identityVerificationId!,
-    // KG Inicis requires this flag. It lets members enter their own details in the window.
+    // KG Inicis requires this flag. It lets users enter their own details in the window.
     bypass: { inicisUnified: { flgFixedUser: "N" } },
     redirectUrl: `${location.origin}/identify`,
     forceRedirect: true,
@@ -44,7 +44,7 @@ export async function openIdentification(parameters: Record<string, string>) {
 export async function preparePortOne(
   id: string,
   { amount, parameters = {} }: PaymentSession,
-  member: Member,
+  user: User,
 ): Promise<Pay> {
   await load();
   return async ({ fullName, phone, email }) => {
@@ -60,7 +60,7 @@ export async function preparePortOne(
       productType: "REAL",
       // The last characters of an id are used, because they are its random part.
       customer: {
-        customerId: member.id.replaceAll("-", "").slice(-20),
+        customerId: user.id.replaceAll("-", "").slice(-20),
         fullName,
         phoneNumber,
         email,

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { member } from "../common/member";
+import { user } from "../common/user";
 import { Page } from "../common/Page";
 import { url } from "../common/router";
 import { openingTexts as text } from "../messages/later";
@@ -13,7 +13,7 @@ const SELLING = /^\/($|products|sales|allocations|basket|coupons)/;
 
 /** Shows staff the shop as it will be, and tells visitors that it opens soon. */
 export function BeforeOpening({ children }: { children: ComponentChildren }) {
-  const role = member.use()?.role ?? "CUSTOMER";
+  const role = user.use()?.role ?? "CUSTOMER";
   const { pathname } = url.use();
   if (role !== "CUSTOMER") {
     return (

@@ -4,7 +4,7 @@ import { messages } from "../messages";
 import { ClosedNotice, useHolidays } from "../common/holiday";
 import { Frame } from "../common/Frame";
 import { localized } from "../common/language";
-import { member } from "../common/member";
+import { user } from "../common/user";
 import { url } from "../common/router";
 import { away } from "../common/session";
 import { basket } from "./basket/basket";
@@ -43,7 +43,7 @@ function Menu() {
 
 export function Layout({ children }: { children: ComponentChildren }) {
   useHolidays();
-  const name = member.use()?.name;
+  const name = user.use()?.name;
   return (
     <Frame
       home="/"

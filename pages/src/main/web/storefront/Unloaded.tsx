@@ -4,20 +4,20 @@ import { Page } from "../common/Page";
 import { go } from "../common/router";
 import { away } from "../common/session";
 import type { Loaded } from "../common/useLoaded";
-import { logInFirst, adultCheck } from "../common/member";
+import { logInFirst, adultCheck } from "../common/user";
 import { NotFoundPage } from "./NotFoundPage";
 
 /** Shown instead of a page while its data is loading, or if it cannot be loaded. */
 export function Unloaded({ loaded }: { loaded: Loaded<unknown> }) {
   const isAway = away.use();
-  const isForMembers = loaded.problem?.code === "UNAUTHENTICATED";
+  const isForUsers = loaded.problem?.code === "UNAUTHENTICATED";
   const isForAdults = loaded.problem?.code === "ADULT_CHECK_REQUIRED";
   useEffect(() => {
-    if (isForMembers) logInFirst();
+    if (isForUsers) logInFirst();
     if (isForAdults) go(adultCheck(), "replace");
-  }, [isForMembers, isForAdults]);
+  }, [isForUsers, isForAdults]);
 
-  if (loaded.problem && !isForMembers && !isForAdults) return <NotFoundPage />;
+  if (loaded.problem && !isForUsers && !isForAdults) return <NotFoundPage />;
   if (isAway) return <AwayPage />;
   return <main id="main" class="page" aria-busy="true" />;
 }

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import type { BillingAddress, Fulfilment, PaymentMethod } from "../common/api";
-import { member } from "../common/member";
+import { user } from "../common/user";
 
 /** What the customer has entered in a checkout. It never contains a password. */
 type Draft = Partial<{
@@ -16,16 +16,16 @@ type Draft = Partial<{
 
 const KEY = "checkout-draft";
 
-/** A visitor's draft survives a login, but a member's draft is shown to no one else. */
+/** A visitor's draft survives a login, but a user's draft is shown to no one else. */
 function read(): Draft {
   const { owner, ...draft } = JSON.parse(sessionStorage.getItem(KEY) ?? "{}");
-  return !owner || owner === member.get()?.id ? draft : {};
+  return !owner || owner === user.get()?.id ? draft : {};
 }
 
 const save = <Part extends keyof Draft>(part: Part, value: Draft[Part]) =>
   sessionStorage.setItem(
     KEY,
-    JSON.stringify({ ...read(), [part]: value, owner: member.get()?.id }),
+    JSON.stringify({ ...read(), [part]: value, owner: user.get()?.id }),
   );
 
 export const discardDraft = () => sessionStorage.removeItem(KEY);

@@ -37,6 +37,6 @@ render(
   document.body,
 );
 
-// Members get the later pages at once, so that the winner of a release does not wait for a download
+// Users get the later pages at once, so that the winner of a release does not wait for a download
 // while the time to pay runs.
 if (isLoggedIn()) void loadLaterPages();

@@ -1,10 +1,10 @@
-import { member } from "../common/member";
+import { user } from "../common/user";
 
-const keyOf = (sale: string) => `receipt:${sale}:${member.get()?.id}`;
+const keyOf = (sale: string) => `receipt:${sale}:${user.get()?.id}`;
 
 /**
- * The receipt that this browser got for the member's last entry to a sale. It is evidence
- * against the shop, so only the member's own actions replace it.
+ * The receipt that this browser got for the user's last entry to a sale. It is evidence
+ * against the shop, so only the user's own actions replace it.
  */
 export const keptReceipt = (sale: string) => localStorage.getItem(keyOf(sale)) ?? undefined;
 

@@ -10,14 +10,14 @@ import { costOfDelivery } from "./useDeliveryCost";
 import { delivery } from "../messages/later";
 import { useFormDraft } from "./checkoutDraft";
 import type { SavedChoices } from "./useSavedChoices";
-import { member } from "../common/member";
+import { user } from "../common/user";
 
 const DELIVERY = "DELIVERY";
 
 /** What the checkout knows before it shows the fields. */
 type Start = {
   saved: SavedChoices;
-  /** The basket brings its own list, because only members can load `/api/stores`. */
+  /** The basket brings its own list, because only users can load `/api/stores`. */
   stores?: Store[] | undefined;
   recipient?: string | undefined;
 };
@@ -91,7 +91,7 @@ export function useFulfilmentChoice(
             <PricedAddress
               pricing={pricing}
               present={typed?.address && typed}
-              recipient={start?.recipient ?? member.get()?.name}
+              recipient={start?.recipient ?? user.get()?.name}
             />
           )}
         </form>

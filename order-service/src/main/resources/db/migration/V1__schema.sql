@@ -452,7 +452,7 @@ create index former_customer_with_contact on former_customer (customer_id) where
 -- The last time that staff have blocked a customer's account, copied from user-service's events.
 create table account_block (
     customer_id uuid primary key,
-    version     bigint not null, -- of the member
+    version     bigint not null, -- of the user
     ended_at    timestamptz      -- null while the account is blocked, and -infinity if it never was
 );
 
@@ -655,15 +655,15 @@ create table sale_story (
     constraint sale_story_offer foreign key (offer_id) references sale (id) on delete cascade
 );
 
--- The calls with which staff have decided about the entrants of a release or a ballot. These members
+-- The calls with which staff have decided about the entrants of a release or a ballot. These users
 -- can no longer enter it.
 create table sale_decision (
     id        uuid primary key,
     offer_id  uuid not null,
-    member_id uuid not null
+    user_id uuid not null
 );
 
-create index sale_decision_member on sale_decision (offer_id, member_id);
+create index sale_decision_user on sale_decision (offer_id, user_id);
 
 -- All that the SQL of sales may know about orders. The order of an allocation request that staff have granted draws
 -- from the stock, so it has no sale_id. An order that has ended keeps its units until its saga has

@@ -79,8 +79,8 @@ function OrderChoice({ amount, chosen, onChoose }: ChoiceProps) {
   const q = typed.trim();
   const isEmail = q.includes("@");
   const isComplete = /@.+\..{2}/.test(q) || (!isEmail && q.replaceAll(" ", "").length >= 8);
-  const members = useLoaded(isEmail && isComplete ? apiPath("/api/users", { email: q }) : "").data;
-  const customer = members?.find(({ email }) => email.toLowerCase() === q.toLowerCase());
+  const users = useLoaded(isEmail && isComplete ? apiPath("/api/users", { email: q }) : "").data;
+  const customer = users?.find(({ email }) => email.toLowerCase() === q.toLowerCase());
   const search = isEmail ? customer?.id : isComplete ? q : undefined;
   const found = useLoaded(
     search &&

@@ -8,7 +8,7 @@ const UNKNOWN = "–";
 
 const names = new Map<string, Promise<string>>();
 
-/** A long list asks for one name after the other, so that it does not use up the member's rate
+/** A long list asks for one name after the other, so that it does not use up the user's rate
  * limit in one burst. */
 let lastRequest: Promise<unknown> = Promise.resolve();
 

@@ -26,41 +26,41 @@ const words = text.customers;
 /** Everything that staff need to know while a customer is on the phone. */
 export function CustomerPage({ id }: { id: string }) {
   const {
-    data: member,
+    data: user,
     problem,
     isAway,
     reload,
   } = useLoaded(apiPath("/api/users/{id}", { id }), () => PACE);
-  const record = useRecord(member?.id);
+  const record = useRecord(user?.id);
   const [placed, setPlaced] = useState(0);
-  if (!member && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
-  const isUnconfirmed = member && !member.emailConfirmed && !member.unclaimed;
+  if (!user && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
+  const isUnconfirmed = user && !user.emailConfirmed && !user.unclaimed;
   return (
     <Board
-      title={member?.name ?? (problem ? words.noAccount : text.customer)}
+      title={user?.name ?? (problem ? words.noAccount : text.customer)}
       aside={
-        member && (
+        user && (
           <>
-            <span>{member.email}</span>
-            {member.grade === "VIP" && <span class="badge">VIP</span>}
-            {member.adult && <span class="badge success">{words.adult}</span>}
+            <span>{user.email}</span>
+            {user.grade === "VIP" && <span class="badge">VIP</span>}
+            {user.adult && <span class="badge success">{words.adult}</span>}
             {isUnconfirmed && <span class="badge warning">{words.unconfirmed}</span>}
           </>
         )
       }
-      action={member && <CustomerActions of={member} loaded={record} reload={reload} />}
+      action={user && <CustomerActions of={user} loaded={record} reload={reload} />}
     >
       {isUnconfirmed && <p class="notice warning">{words.unconfirmedDetail}</p>}
-      {member?.unclaimed && <Unclaimed of={member} />}
+      {user?.unclaimed && <Unclaimed of={user} />}
       {problem && <FormerContact of={id} />}
       <Participations of={id} />
-      {member && <CustomerRecord of={member} loaded={record} />}
+      {user && <CustomerRecord of={user} loaded={record} />}
       <Rows
         // A new key renders the list afresh. Otherwise the order that was just placed would wait
         // behind the "+1" button.
         key={placed}
         title={text.areas.orders}
-        span={member?.emailConfirmed ? 8 : 12}
+        span={user?.emailConfirmed ? 8 : 12}
         path={apiPath("/api/customers/{id}/orders", { id, size: 10 })}
         idOf={({ id }) => id}
         columns={[
@@ -91,24 +91,24 @@ export function CustomerPage({ id }: { id: string }) {
         none={words.noOrders}
         isPaged
       />
-      {member?.emailConfirmed && (
-        <OrderForCaller customer={member} onPlaced={() => setPlaced(placed + 1)} />
+      {user?.emailConfirmed && (
+        <OrderForCaller customer={user} onPlaced={() => setPlaced(placed + 1)} />
       )}
-      {member && (
+      {user && (
         <Rows
           title={text.mails}
           span={8}
-          path={apiPath("/api/notifications", { recipient: member.email, size: 10 })}
+          path={apiPath("/api/notifications", { recipient: user.email, size: 10 })}
           idOf={({ id }) => id}
           columns={mailColumns.filter(({ title }) => title !== text.recipient)}
           none={text.noMails}
           aside={
-            <a href={`/console/mails?${new URLSearchParams({ q: member.email })}`}>{text.all}</a>
+            <a href={`/console/mails?${new URLSearchParams({ q: user.email })}`}>{text.all}</a>
           }
         />
       )}
       <Coupons of={id} />
-      {member && <UnpaidLimit of={id} />}
+      {user && <UnpaidLimit of={id} />}
     </Board>
   );
 }

@@ -4,7 +4,7 @@ import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
 import { date, money, number } from "../../common/format";
-import type { Member } from "../../common/member";
+import type { User } from "../../common/user";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { forgetAnswers, useLoaded } from "../../common/useLoaded";
@@ -20,20 +20,20 @@ import { changeMembers, useGroups } from "./groups";
 
 const words = text.customerRecord;
 
-type Props = { of: Member; reload: () => Promise<void> };
+type Props = { of: User; reload: () => Promise<void> };
 
 export const useRecord = (id: string | undefined) =>
   useLoaded(id && apiPath("/api/users/{id}/record", { id }));
 
-type RecordProps = { of: Member; loaded: ReturnType<typeof useRecord> };
+type RecordProps = { of: User; loaded: ReturnType<typeof useRecord> };
 
 /** What the customer has spent, and what the merchant keeps about them. */
-export function CustomerRecord({ of: member, loaded }: RecordProps) {
-  const spending = useLoaded(apiPath("/api/customers/{id}/spending", { id: member.id })).data;
+export function CustomerRecord({ of: user, loaded }: RecordProps) {
+  const spending = useLoaded(apiPath("/api/customers/{id}/spending", { id: user.id })).data;
   const record = loaded.data;
   const statement = record?.consentStatement;
   const list = text.customerList;
-  const consentAt = member.marketingConsentAt;
+  const consentAt = user.marketingConsentAt;
 
   return (
     <Section title={words.title} span={4}>
@@ -91,7 +91,7 @@ export function CustomerRecord({ of: member, loaded }: RecordProps) {
   );
 }
 
-export function CustomerActions({ of: member, loaded, reload }: Props & RecordProps) {
+export function CustomerActions({ of: user, loaded, reload }: Props & RecordProps) {
   const record = loaded.data;
   if (!record) return null;
   const changed = async () => void (await Promise.all([loaded.reload(), reload()]));
@@ -101,7 +101,7 @@ export function CustomerActions({ of: member, loaded, reload }: Props & RecordPr
         title={words.editNote}
         button={words.saveNote}
         action={(body: Fields<"note">) =>
-          call("PUT", apiPath("/api/users/{id}/note", { id: member.id }), { body }).then(changed)
+          call("PUT", apiPath("/api/users/{id}/note", { id: user.id }), { body }).then(changed)
         }
       >
         <TextArea
@@ -114,29 +114,29 @@ export function CustomerActions({ of: member, loaded, reload }: Props & RecordPr
       </Action>
       <MoreActions>
         {mayCall("POST /api/customer-groups/{id}/members") && (
-          <GroupsOf of={member} reload={changed} />
+          <GroupsOf of={user} reload={changed} />
         )}
-        {member.marketingConsentAt && (
+        {user.marketingConsentAt && (
           <ConfirmButton
             label={words.withdraw}
-            title={words.withdrawTitle({ name: member.name })}
+            title={words.withdrawTitle({ name: user.name })}
             keep={text.keep}
             action={() =>
               call(
                 "DELETE",
-                apiPath("/api/users/{id}/marketing-consent", { id: member.id }),
+                apiPath("/api/users/{id}/marketing-consent", { id: user.id }),
               ).then(changed)
             }
           >
             <p>{words.withdrawDetail}</p>
           </ConfirmButton>
         )}
-        {member.role === "CUSTOMER" && (
-          <BlockButton of={member} isBlocked={!!record.block} reload={changed} />
+        {user.role === "CUSTOMER" && (
+          <BlockButton of={user} isBlocked={!!record.block} reload={changed} />
         )}
-        {member.role === "CUSTOMER" &&
-          !member.unclaimed &&
-          mayCall("POST /api/users/{id}/erasure") && <EraseButton of={member} />}
+        {user.role === "CUSTOMER" &&
+          !user.unclaimed &&
+          mayCall("POST /api/users/{id}/erasure") && <EraseButton of={user} />}
       </MoreActions>
     </>
   );
@@ -164,7 +164,7 @@ function BlockButton({ of: { id, name }, isBlocked, reload }: Props & { isBlocke
   );
 }
 
-function EraseButton({ of: { id, name } }: { of: Member }) {
+function EraseButton({ of: { id, name } }: { of: User }) {
   const erase = async () => {
     await call("POST", apiPath("/api/users/{id}/erasure", { id }));
     forgetAnswers();
@@ -182,13 +182,13 @@ function EraseButton({ of: { id, name } }: { of: Member }) {
   );
 }
 
-function GroupsOf({ of: member, reload }: Props) {
+function GroupsOf({ of: user, reload }: Props) {
   const groups = useGroups().data;
   if (!groups?.length) return null;
-  const isIn = (id: string) => member.groups?.includes(id) ?? false;
+  const isIn = (id: string) => user.groups?.includes(id) ?? false;
   const save = async (chosen: Record<string, string>) => {
     for (const { id } of groups.filter(({ id }) => isIn(id) !== id in chosen)) {
-      await changeMembers(id, isIn(id) ? { remove: [member.id] } : { add: [member.id] });
+      await changeMembers(id, isIn(id) ? { remove: [user.id] } : { add: [user.id] });
     }
     await reload();
   };
@@ -205,7 +205,7 @@ function GroupsOf({ of: member, reload }: Props) {
 }
 
 /** Explains an imported account that its owner has not claimed, and offers what staff can do. */
-export function Unclaimed({ of: { id, name } }: { of: Member }) {
+export function Unclaimed({ of: { id, name } }: { of: User }) {
   const { isBusy, problem, run } = useAction();
   const [isSent, setSent] = useState(false);
   const send = async () => {

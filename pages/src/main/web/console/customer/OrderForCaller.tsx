@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { money } from "../../common/format";
-import type { Member } from "../../common/member";
+import type { User } from "../../common/user";
 import { postOnce } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -19,7 +19,7 @@ const words = text.customers;
 type Line = { wine: Wine; quantity: number };
 
 /** Places an order for a customer who calls. The customer then pays on the shop's own pages. */
-export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPlaced: () => void }) {
+export function OrderForCaller({ customer, onPlaced }: { customer: User; onPlaced: () => void }) {
   const [typed, setTyped] = useState("");
   const [lines, setLines] = useState<Line[]>([]);
   const [placed, setPlaced] = useState<string>();

@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { language, locale } from "../../common/language";
-import { remember } from "../../common/member";
+import { remember } from "../../common/user";
 import { Page } from "../../common/Page";
 import { load } from "../../common/router";
 import { call } from "../../common/session";
@@ -131,9 +131,9 @@ export function OpeningPage() {
 function AccountLanguage() {
   const { problem, run } = useAction();
   const adopt = async () => {
-    const member = await call("PATCH", "/api/users/me", { body: { locale } });
-    remember(member);
-    staff.set(member);
+    const user = await call("PATCH", "/api/users/me", { body: { locale } });
+    remember(user);
+    staff.set(user);
   };
   useEffect(() => void (staff.get()?.localeIsDefault && run(adopt)), []);
   return <Failure of={problem} />;

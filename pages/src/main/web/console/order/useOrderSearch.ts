@@ -10,7 +10,7 @@ export function useOrderSearch<Name extends string = never>(names: Name[] = []) 
   const search = useSearch(["q", ...names]);
   const typed = search.q?.trim().toLowerCase() ?? "";
   const path = apiPath("/api/users", { email: typed });
-  const { data: members } = useLoaded(typed.includes("@") ? path : undefined);
-  const customer = members?.find(({ email }) => email.toLowerCase() === typed);
+  const { data: users } = useLoaded(typed.includes("@") ? path : undefined);
+  const customer = users?.find(({ email }) => email.toLowerCase() === typed);
   return { ...search, q: customer?.id ?? search.q };
 }

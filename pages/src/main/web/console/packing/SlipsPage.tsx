@@ -91,10 +91,10 @@ async function load(query: URLSearchParams): Promise<Slips> {
   const names = new Map<string, string>();
   for (const customer of new Set(orders.flatMap(({ customerId }) => customerId ?? []))) {
     // A customer who has deleted the account still gets the parcel.
-    const member = await retryWhenLimited(() =>
+    const user = await retryWhenLimited(() =>
       getIfExists(apiPath("/api/users/{id}", { id: customer })),
     );
-    if (member) names.set(customer, member.name);
+    if (user) names.set(customer, user.name);
   }
   return {
     orders,

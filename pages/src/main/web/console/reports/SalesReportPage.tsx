@@ -161,6 +161,6 @@ function Details({ of: report }: { of: Report }) {
   );
 }
 
-/** Links to the page of a wine or a customer, if the member's role can use it. */
+/** Links to the page of a wine or a customer, if the user's role can use it. */
 const link = (area: Area, id: string, name: ComponentChildren) =>
   may(area) ? <a href={`${paths[area]}/${id}`}>{name}</a> : name;

@@ -72,9 +72,9 @@ export function WineColumns({ of: { fields, columns, remembered }, onChoose }: C
                 onChange={({ currentTarget }) => choose(number, currentTarget.value)}
               >
                 <option value="">{text.files.notImported}</option>
-                {groups.map(([label, members]) => (
+                {groups.map(([label, users]) => (
                   <optgroup label={label}>
-                    {members.map((it) => (
+                    {users.map((it) => (
                       <option value={it}>{labelOf(it)}</option>
                     ))}
                   </optgroup>

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { accountTexts } from "../../messages/later";
 import { Page } from "../../common/Page";
-import { member } from "../../common/member";
+import { user } from "../../common/user";
 
 const TABS = {
   orders: "/orders",
@@ -13,7 +13,7 @@ const TABS = {
 /** The frame of all pages about the customer's account. */
 export function AccountPage(props: { tab: keyof typeof TABS; children: ComponentChildren }) {
   const text = accountTexts.account;
-  const current = member.use();
+  const current = user.use();
   return (
     <Page title={text.tabs[props.tab]} class="account stack">
       <h1>{text.title({ name: current?.name ?? "" })}</h1>

@@ -5,7 +5,7 @@ import { Page } from "../../common/Page";
 import { go, inShop, useQuery } from "../../common/router";
 import { call, refresh } from "../../common/session";
 import { Failure } from "../../common/Failure";
-import { remember } from "../../common/member";
+import { remember } from "../../common/user";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Unloaded } from "../Unloaded";

@@ -34,7 +34,7 @@ export function JoinPage() {
         <TurnNotice isBusy={isBusy} />
       </form>
       <div class="stack aside">
-        <h2>{text.memberAlready}</h2>
+        <h2>{text.haveAccount}</h2>
         <a class="button" href={`/login?${query}`}>
           {loginTexts.title}
         </a>

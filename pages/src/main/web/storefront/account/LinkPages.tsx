@@ -14,7 +14,7 @@ import { call, get, isLoggedIn, refresh } from "../../common/session";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { useAction } from "../../common/useAction";
-import { remember } from "../../common/member";
+import { remember } from "../../common/user";
 import { NewPassword } from "./NewPassword";
 
 /**
@@ -47,7 +47,7 @@ export const ResetPage = () => (
 );
 
 /**
- * The invited member has to log in first. Accepting the invitation ends a login that was made
+ * The invited user has to log in first. Accepting the invitation ends a login that was made
  * through a provider.
  */
 export function StaffInvitationPage() {

@@ -19,7 +19,7 @@ type Props = {
   children: ComponentChildren;
 };
 
-/** Logs a member in with a passkey, a login provider or a password. */
+/** Logs a user in with a passkey, a login provider or a password. */
 export function LoginForm({ providers, then, knownEmail, children }: Props) {
   const { isBusy, problem, run } = useAction();
   const { logIn } = useTurn();

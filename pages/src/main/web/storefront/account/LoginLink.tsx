@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
-import { enter } from "../../common/member";
+import { enter } from "../../common/user";
 import { call, get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { loginTexts } from "../../messages/later";

@@ -17,7 +17,7 @@ const when = (at: string) => dayAndTime(at, date);
 const nameOf = ({ userAgent = "" }: Api["Login"]) =>
   [browserOf(userAgent), deviceOf(userAgent)].filter(Boolean).join(", ") || text.unknown;
 
-/** Lists the member's other logins that are still active, and ends one of them. */
+/** Lists the user's other logins that are still active, and ends one of them. */
 export function Logins({ hasPassword }: { hasPassword: boolean }) {
   const { data: logins, reload } = useLoaded("/api/users/me/logins");
   const [hasEndedOne, setEndedOne] = useState(false);

@@ -1,7 +1,7 @@
 import { useId } from "preact/hooks";
 import { Change } from "../../common/Change";
 import { date } from "../../common/format";
-import type { Member } from "../../common/member";
+import type { User } from "../../common/user";
 import { call } from "../../common/session";
 import { marketingTexts as text } from "../../messages/later";
 
@@ -25,8 +25,8 @@ export function MarketingConsent({ isGiven = false }: { isGiven?: boolean }) {
 }
 
 /** The account's form that gives or withdraws the consent. */
-export function Marketing({ of: member, reload }: { of: Member; reload: () => Promise<void> }) {
-  const since = member.marketingConsentAt;
+export function Marketing({ of: user, reload }: { of: User; reload: () => Promise<void> }) {
+  const since = user.marketingConsentAt;
   return (
     <Change
       title={text.title}

@@ -7,7 +7,7 @@ import { CurrentPassword } from "../../common/CurrentPassword";
 import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
 import { date } from "../../common/format";
-import { enter, member, type Member } from "../../common/member";
+import { enter, user, type User } from "../../common/user";
 import { Code } from "../../common/SecondFactor";
 import { useQuery } from "../../common/router";
 import { call, isRefusal } from "../../common/session";
@@ -82,7 +82,7 @@ function useSuggestion(onChosen: (answer: Api["PasskeyAssertion"]) => void) {
     const { signal } = (request.current = new AbortController());
     timer.current = window.setTimeout(suggest, RENEW_AFTER_MILLIS);
     if (!(await PublicKeyCredential.isConditionalMediationAvailable?.())) return;
-    // The member has not asked for this, so a failure is not shown. The button still works.
+    // The user has not asked for this, so a failure is not shown. The button still works.
     await askForPasskey({ mediation: "conditional", signal }).then(onChosen, () => {});
   };
   const start = () => {
@@ -99,10 +99,10 @@ function useSuggestion(onChosen: (answer: Api["PasskeyAssertion"]) => void) {
   return { start, stop };
 }
 
-/** Offers a passkey until this browser has used one, or the member has declined. */
+/** Offers a passkey until this browser has used one, or the user has declined. */
 export function PasskeyOffer() {
   const [isAnswered, setAnswered] = useState(localStorage.getItem(HISTORY) !== null);
-  if (isAnswered || !canUsePasskeys() || !member.get()?.emailConfirmed) return null;
+  if (isAnswered || !canUsePasskeys() || !user.get()?.emailConfirmed) return null;
   const decline = () => {
     localStorage.setItem(HISTORY, "declined");
     setAnswered(true);
@@ -118,8 +118,8 @@ export function PasskeyOffer() {
   );
 }
 
-/** Lists the member's passkeys, and adds and removes them. */
-export function Passkeys({ of: owner }: { of: Member }) {
+/** Lists the user's passkeys, and adds and removes them. */
+export function Passkeys({ of: owner }: { of: User }) {
   const [query] = useQuery();
   const { data: passkeys, reload } = useLoaded("/api/users/me/passkeys");
   const [needsCode, askForCode] = useState(false);

@@ -11,7 +11,7 @@ import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Change } from "../../common/Change";
 import { Field, type Fields } from "../../common/Field";
-import { logOut, remember } from "../../common/member";
+import { logOut, remember } from "../../common/user";
 import { saveFile } from "../../common/saveFile";
 import { ResendLink } from "../../common/ResendLink";
 import { Unloaded } from "../Unloaded";
@@ -20,7 +20,7 @@ import { Marketing } from "./Marketing";
 import { CurrentPassword } from "../../common/CurrentPassword";
 import { LogOutButton } from "../../common/LogOutButton";
 import { Logins } from "./Logins";
-import { memberData } from "./memberData";
+import { userData } from "./userData";
 import { NewPassword } from "./NewPassword";
 import { Passkeys } from "./Passkeys";
 import { ProviderLinks } from "./Providers";
@@ -33,22 +33,22 @@ export function ProfilePage() {
   const loaded = useLoaded(ME);
   // A new second factor ends the passkeys and the other logins, so their lists are loaded again.
   const [factorChanges, setFactorChanges] = useState(0);
-  const member = loaded.data;
-  if (!member) return <Unloaded loaded={loaded} />;
+  const user = loaded.data;
+  if (!user) return <Unloaded loaded={loaded} />;
 
   const text = accountTexts.profile;
-  const hasPassword = !member.passwordless;
+  const hasPassword = !user.passwordless;
   return (
     <AccountPage tab="profile">
-      {!member.emailConfirmed && (
+      {!user.emailConfirmed && (
         <p class="notice warning">
-          {text.confirm({ email: member.email })} <ResendLink />
+          {text.confirm({ email: user.email })} <ResendLink />
         </p>
       )}
       <Group title={text.groups.details}>
         <Change
           title={text.you}
-          state={`${member.name} · ${ownNames[member.localeIsDefault ? language : (member.locale as Language)]}`}
+          state={`${user.name} · ${ownNames[user.localeIsDefault ? language : (user.locale as Language)]}`}
           button={text.save}
           action={async ({ name, locale }) => {
             remember(
@@ -64,20 +64,20 @@ export function ProfilePage() {
             name="name"
             label={accountTexts.join.name}
             autocomplete="name"
-            defaultValue={member.name}
+            defaultValue={user.name}
             required
           />
           <div class="field">
             <label for="locale">{text.language}</label>
             <select class="input" id="locale" name="locale">
-              <LanguageOptions chosen={member.localeIsDefault ? language : member.locale} />
+              <LanguageOptions chosen={user.localeIsDefault ? language : user.locale} />
             </select>
           </div>
         </Change>
-        {hasPassword || !member.emailConfirmed ? (
+        {hasPassword || !user.emailConfirmed ? (
           <Change
             title={text.email}
-            state={member.email}
+            state={user.email}
             button={text.changeEmail}
             done={text.emailSent}
             action={(body: Fields<"email" | "password">) =>
@@ -89,15 +89,15 @@ export function ProfilePage() {
               type="email"
               label={loginTexts.email}
               autocomplete="email"
-              defaultValue={member.email}
+              defaultValue={user.email}
               required
             />
             {hasPassword && <CurrentPassword name="password" />}
           </Change>
         ) : (
-          <SetPassword title={text.email} state={member.email} email={member.email} />
+          <SetPassword title={text.email} state={user.email} email={user.email} />
         )}
-        <Marketing of={member} reload={loaded.reload} />
+        <Marketing of={user} reload={loaded.reload} />
       </Group>
       <Group title={text.groups.security}>
         {hasPassword ? (
@@ -118,10 +118,10 @@ export function ProfilePage() {
           <SetPassword
             title={loginTexts.password}
             state={text.hasNoPassword}
-            email={member.email}
+            email={user.email}
           />
         )}
-        <Passkeys key={factorChanges} of={member} />
+        <Passkeys key={factorChanges} of={user} />
         <ProviderLinks hasPassword={hasPassword} />
         {hasPassword && <SecondFactor onConfirmed={() => setFactorChanges(factorChanges + 1)} />}
         <Logins key={`logins ${factorChanges}`} hasPassword={hasPassword} />
@@ -133,7 +133,7 @@ export function ProfilePage() {
           button={text.saveData}
           done={text.dataSaved}
           action={async () => {
-            const data = JSON.stringify(await memberData(), undefined, 2);
+            const data = JSON.stringify(await userData(), undefined, 2);
             saveFile(`${shop.shopName}.json`, "application/json", data);
           }}
         >
@@ -155,7 +155,7 @@ export function ProfilePage() {
             <CurrentPassword name="password" />
           </Change>
         ) : (
-          <SetPassword title={text.leave} state={text.leavePurpose} email={member.email} />
+          <SetPassword title={text.leave} state={text.leavePurpose} email={user.email} />
         )}
       </Group>
       <div class="row">
@@ -175,7 +175,7 @@ function Group({ title, children }: { title: string; children: ComponentChildren
   );
 }
 
-/** Offers to set a password to a guest, or a member who signed up through a login provider. */
+/** Offers to set a password to a guest, or a user who signed up through a login provider. */
 const SetPassword = ({ email, ...summary }: { title: string; state: string; email: string }) => (
   <Change
     {...summary}
@@ -189,7 +189,7 @@ const SetPassword = ({ email, ...summary }: { title: string; state: string; emai
 
 const TO_COME: Order["status"][] = ["PREPARING", "READY", "SHIPPING"];
 
-/** Lists the orders that the member has paid for but not yet received. */
+/** Lists the orders that the user has paid for but not yet received. */
 function StillToCome() {
   const { data } = useLoaded(apiPath("/api/orders", { size: 100 }));
   const orders = data?.content.filter((it) => TO_COME.includes(it.status) && !it.refunded) ?? [];

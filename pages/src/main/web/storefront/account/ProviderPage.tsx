@@ -6,7 +6,7 @@ import type { Api } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { locale } from "../../common/language";
-import { enter } from "../../common/member";
+import { enter } from "../../common/user";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
 import { call } from "../../common/session";

@@ -80,7 +80,7 @@ export function ProviderButtons({
 }
 
 /**
- * Lists the login providers that are linked to the account. A member without a password cannot
+ * Lists the login providers that are linked to the account. A user without a password cannot
  * unlink any.
  */
 export function ProviderLinks({ hasPassword }: { hasPassword: boolean }) {

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Api } from "../../common/api";
-import { enter } from "../../common/member";
+import { enter } from "../../common/user";
 import { away, Away, call, isRefusal, Refused } from "../../common/session";
 import { loginTexts } from "../../messages/later";
 

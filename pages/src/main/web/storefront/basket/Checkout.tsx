@@ -4,7 +4,7 @@ import { orderTexts } from "../../messages/later";
 import type { Order } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
-import { member } from "../../common/member";
+import { user } from "../../common/user";
 import { bottlesOf, numberOf } from "../../common/orderFacts";
 import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
@@ -46,7 +46,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
   const { isBusy, problem, run } = useAction();
   const [refused, setRefused] = useState<Order>();
   const start = useCheckoutStart();
-  const known = member.use();
+  const known = user.use();
 
   const buyer = useBuyer(problem);
   const form = useRef<HTMLFormElement>(null);

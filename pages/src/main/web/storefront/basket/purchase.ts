@@ -1,5 +1,5 @@
 import type { NewOrder, Order } from "../../common/api";
-import { member } from "../../common/member";
+import { user } from "../../common/user";
 import { hasEnded } from "../../common/orderFacts";
 import { go } from "../../common/router";
 import { isRefusal } from "../../common/session";
@@ -17,7 +17,7 @@ const RESUMES_WITHIN = 60_000;
 /** The address to which the age check returns once it is passed. */
 const AFTER_AGE_CHECK = "/basket?verified";
 
-const storageKey = () => `purchase:${member.get()?.id}`;
+const storageKey = () => `purchase:${user.get()?.id}`;
 
 const keep = (purchase: Purchase, until: number) =>
   sessionStorage.setItem(storageKey(), JSON.stringify({ purchase, until }));

@@ -2,7 +2,7 @@ import { useRef, useState } from "preact/hooks";
 import { invoiceTexts as text } from "../../messages/later";
 import type { BillingAddress } from "../../common/api";
 import { BillingFields } from "../../common/BillingFields";
-import { member } from "../../common/member";
+import { user } from "../../common/user";
 import { isLoggedIn } from "../../common/session";
 import { shop } from "../../common/shop";
 import { useLoaded } from "../../common/useLoaded";
@@ -42,5 +42,5 @@ function ProposedFields({ typed }: { typed: BillingAddress | undefined }) {
   const [mayHaveOne] = useState(!typed && isLoggedIn());
   const { data, problem } = useLoaded(mayHaveOne ? "/api/billing-addresses/latest" : undefined);
   if (mayHaveOne && !data && !problem) return <progress aria-label={text.title} />;
-  return <BillingFields start={typed ?? data?.address ?? { name: member.get()?.name ?? "" }} />;
+  return <BillingFields start={typed ?? data?.address ?? { name: user.get()?.name ?? "" }} />;
 }

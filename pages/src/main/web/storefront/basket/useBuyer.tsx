@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Fields } from "../../common/Field";
-import { member, remember } from "../../common/member";
+import { user, remember } from "../../common/user";
 import { get, type Problem } from "../../common/session";
 import { accountTexts, loginTexts, orderTexts } from "../../messages/later";
 import { SignUpFailure } from "../account/ClaimPage";
@@ -23,7 +23,7 @@ const FIELD_OF: Record<string, string> = { EMAIL_TAKEN: "email", PASSWORD_TOO_CO
  * @param problem that of the last click on that button
  */
 export function useBuyer(problem: Problem | undefined) {
-  const known = member.use();
+  const known = user.use();
   const turn = useTurn();
   const form = useRef<HTMLFormElement>(null);
   const hasSession = useRef(false);
@@ -52,7 +52,7 @@ export function useBuyer(problem: Problem | undefined) {
     >
       <h2>{text.details}</h2>
       <p>
-        {text.newAccount} {accountTexts.join.memberAlready}{" "}
+        {text.newAccount} {accountTexts.join.haveAccount}{" "}
         <button class="link" type="button" onClick={() => setLoggingIn(true)}>
           {loginTexts.title}
         </button>

@@ -11,18 +11,18 @@ const isSettled = ({ data, problem }: Loaded<unknown>) => !!(data ?? problem);
  */
 export function useCheckoutStart() {
   // An account that the checkout creates has nothing to load.
-  const [isMember] = useState(isLoggedIn);
+  const [isUser] = useState(isLoggedIn);
   const options = useLoaded("/api/checkout");
-  const saved = useSavedChoices(isMember);
+  const saved = useSavedChoices(isUser);
   // The fields find these answers in the cache, so they are complete when the button appears.
   const offered = useLoaded("/api/fulfilment");
   const rules = useLoaded("/api/addresses/rules");
-  const addresses = useLoaded(isMember ? "/api/addresses" : undefined);
+  const addresses = useLoaded(isUser ? "/api/addresses" : undefined);
 
   return {
     isLoaded:
       !saved.isLoading &&
-      [options, offered, rules, ...(isMember ? [addresses] : [])].every(isSettled),
+      [options, offered, rules, ...(isUser ? [addresses] : [])].every(isSettled),
     stores: options.data?.stores,
     methods: options.data?.methods ?? [],
     saved,

@@ -7,7 +7,7 @@ import { useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
 import { dayAndTime, ordinal } from "../../common/format";
 import { useChanges } from "../../common/live";
-import { logInFirst } from "../../common/member";
+import { logInFirst } from "../../common/user";
 import { freshKey } from "../../common/idempotencyKey";
 import { repeatWhileAway } from "../../common/postOnce";
 import { call, isLoggedIn } from "../../common/session";

@@ -5,7 +5,7 @@ import type { Sale } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { longDay, time } from "../../common/format";
 import { isDrawn, lotterySeconds } from "../../common/lottery";
-import { logInFirst } from "../../common/member";
+import { logInFirst } from "../../common/user";
 import { openingOf } from "../../common/openingOf";
 import { Tiers } from "../../common/releaseConditions";
 import { isLoggedIn } from "../../common/session";

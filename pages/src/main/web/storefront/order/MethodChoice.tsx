@@ -2,7 +2,7 @@ import type { PaymentMethod } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
-import { member } from "../../common/member";
+import { user } from "../../common/user";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { orderTexts } from "../../messages/later";
@@ -48,7 +48,7 @@ function ChooseButton({
 }: Props & { method: Exclude<PaymentMethod, "PROVIDER"> }) {
   const { isBusy, problem, run } = useAction();
   const { total } = choices;
-  const isUnconfirmed = member.use()?.emailConfirmed === false && !order.offlinePayment;
+  const isUnconfirmed = user.use()?.emailConfirmed === false && !order.offlinePayment;
   // The order is also loaded after a refusal, because its total may have risen.
   const choose = () =>
     run(() =>

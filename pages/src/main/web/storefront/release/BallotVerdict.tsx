@@ -1,4 +1,4 @@
-import { member } from "../../common/member";
+import { user } from "../../common/user";
 import { proofTexts as text, releaseTexts } from "../../messages/later";
 import type { Outcome } from "./ballotOutcomes";
 import type { Verdict, Verified } from "./verifyBallot";
@@ -13,7 +13,7 @@ export function BallotVerdict({ of: verdict, wines }: Props<Verdict>) {
     return <p class="notice danger">{reasons[verdict.because]}</p>;
   }
   const { lots, excluded, items, own, rankings, doubt } = verdict;
-  const reader = member.get()?.id;
+  const reader = user.get()?.id;
   const isOfOther = !!own && !!reader && own.customer !== reader;
   const isIn = own?.state === "ENTERED";
   const aboutLot = !own ? text.noReceipt : isIn ? text.entered : text.excluded;

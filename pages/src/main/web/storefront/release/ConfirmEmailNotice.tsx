@@ -1,13 +1,13 @@
 import { useEffect } from "preact/hooks";
 import { messages } from "../../messages";
 import type { Sale } from "../../common/api";
-import { member, remember } from "../../common/member";
+import { user, remember } from "../../common/user";
 import { ResendLink } from "../../common/ResendLink";
 import { useLoaded } from "../../common/useLoaded";
 
 /** Warns a customer whose entry would be refused for an unconfirmed email address. */
 export function ConfirmEmailNotice({ sale }: { sale: Sale }) {
-  const isNeeded = member.use()?.emailConfirmed === false && sale.status !== "CLOSED";
+  const isNeeded = user.use()?.emailConfirmed === false && sale.status !== "CLOSED";
   // The stored profile is stale if the customer has confirmed on another device.
   const profile = useLoaded(isNeeded ? "/api/users/me" : undefined).data;
   useEffect(() => {

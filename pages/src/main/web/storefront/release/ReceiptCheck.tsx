@@ -7,7 +7,7 @@ import { get, getText, isLoggedIn } from "../../common/session";
 import { Failure } from "../../common/Failure";
 import { getIfExists } from "../../common/getIfExists";
 import { useAction } from "../../common/useAction";
-import { member } from "../../common/member";
+import { user } from "../../common/user";
 import { keptReceipt } from "../keptReceipt";
 import { claimsOf } from "./signedClaims";
 import { verifyPlace, type Verdict } from "./verifyPlace";
@@ -48,7 +48,7 @@ export function ReceiptCheck({ sale }: { sale: Sale }) {
         announcedHash(sale),
         loadLots,
       );
-      const reader = member.get()?.id;
+      const reader = user.get()?.id;
       setOfOther(found.isRight && !!reader && claimsOf(String(receipt)).sub !== reader);
       setVerdict(found);
     });

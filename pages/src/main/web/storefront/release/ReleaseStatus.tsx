@@ -8,7 +8,7 @@ import { longDay, time, money } from "../../common/format";
 import { isLoggedIn } from "../../common/session";
 import { Tally } from "../../common/Tally";
 import { Failure } from "../../common/Failure";
-import { logInFirst } from "../../common/member";
+import { logInFirst } from "../../common/user";
 import { UnderWay } from "../order/UnderWay";
 import { StatusPanel } from "../StatusPanel";
 import { useDeliveryCost } from "../useDeliveryCost";
@@ -21,7 +21,7 @@ import { laterPart } from "../laterPart";
 import { isDrawn, lotterySeconds } from "../../common/lottery";
 import { mayHavePlace } from "../places";
 
-// These parts are in the later download. Only members see them, and their browsers have already
+// These parts are in the later download. Only users see them, and their browsers have already
 // loaded that code.
 const Admitted = laterPart((later) => later.Admitted);
 const Choice = laterPart((later) => later.Choice);

@@ -4,7 +4,7 @@ import { releaseTexts } from "../../messages/later";
 import type { Sale, Wine } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { longDay, time } from "../../common/format";
-import { member } from "../../common/member";
+import { user } from "../../common/user";
 import { call, isLoggedIn } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { PasskeyOffer } from "../account/Passkeys";
@@ -43,7 +43,7 @@ export function Reminder({ sale, wine, onClose }: Props) {
       <div class="stack">
         <h2 id={id}>{text.title({ day: longDay(sale.startsAt), time: time(sale.startsAt) })}</h2>
         <p role="status">
-          {isSet && text.isSet({ email: member.get()?.email ?? "" })}
+          {isSet && text.isSet({ email: user.get()?.email ?? "" })}
           {!isLoggedIn() && <a href={`/login?then=/sales/${sale.id}`}>{text.logIn}</a>}
         </p>
         {problem?.code === "RELEASE_NOT_PLANNED" ? (

@@ -20,12 +20,12 @@ export const Cancelled = ({ words }: { words: string }) => (
 
 /** What the customer has to do before the opening. */
 export function Checklist({ sale }: { sale: Sale }) {
-  const isMember = isLoggedIn();
+  const isUser = isLoggedIn();
 
   return (
     <ul class="checklist">
-      <li class={isMember ? "done" : ""}>
-        {isMember ? (
+      <li class={isUser ? "done" : ""}>
+        {isUser ? (
           text.signedIn
         ) : (
           <a href={`/login?then=/sales/${sale.id}`}>{text.signInNow}</a>

@@ -10,7 +10,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { BuyerRights } from "../BuyerRights";
 import { placeOrder } from "../order/placeOrder";
 import { Failure } from "../../common/Failure";
-import { logInFirst, member } from "../../common/member";
+import { logInFirst, user } from "../../common/user";
 import { useAction } from "../../common/useAction";
 import { useCouponChoice } from "../useCouponChoice";
 import { soldOutTexts } from "../../messages/later";
@@ -20,10 +20,10 @@ import { useAgeConfirmation } from "../useAgeConfirmation";
 
 /** Lets the customer place a backorder for a sold-out wine, or ask for a restock notice. */
 export function SoldOutBox({ wine }: { wine: Wine }) {
-  const isMember = isLoggedIn();
+  const isUser = isLoggedIn();
   const notice = apiPath("/api/products/{id}/restock-subscription", { id: wine.id });
-  const waiting = useLoaded(isMember ? apiPath("/api/orders", { status: "RESERVED" }) : undefined);
-  const subscription = useLoaded(isMember ? notice : undefined);
+  const waiting = useLoaded(isUser ? apiPath("/api/orders", { status: "RESERVED" }) : undefined);
+  const subscription = useLoaded(isUser ? notice : undefined);
   const [wanted, want] = useState<"RESERVE" | "NOTIFY">("RESERVE");
   const [quantity, setQuantity] = useState(1);
   const { coupon, field } = useCouponChoice(wine.price * quantity);
@@ -69,7 +69,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
     return (
       <section class="buy-box stack" aria-label={text.title}>
         <p class="notice success" role="status">
-          {withElement(<b>{member.get()?.email ?? ""}</b>, (address) =>
+          {withElement(<b>{user.get()?.email ?? ""}</b>, (address) =>
             text.subscribed({ email: address }),
           )}
         </p>
@@ -102,7 +102,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
       class="buy-box stack"
       onSubmit={(event) => {
         event.preventDefault();
-        if (!isMember) logInFirst();
+        if (!isUser) logInFirst();
         else if (wanted === "RESERVE") void reserve();
         else void subscribe(true);
       }}

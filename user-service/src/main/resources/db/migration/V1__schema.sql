@@ -1,9 +1,9 @@
 -- The tables of user-service, grouped by the module that writes them.
 
--- Module member
+-- Module users
 
--- The row is deleted when its member leaves.
-create table member (
+-- The row is deleted when its user leaves.
+create table user_account (
     id                     uuid primary key,
     version                bigint      not null,
     created_at             timestamptz not null,
@@ -16,7 +16,7 @@ create table member (
     role                   text        not null,
 
     email                  text        not null,
-    -- Addresses are compared by this, so that one address is one member however it is written.
+    -- Addresses are compared by this, so that one address is one user however it is written.
     email_key              text        not null generated always as (lower(email collate "C")) stored,
     email_confirmed        boolean     not null,
     -- The confirmed address without its tag: one mailbox confirms one account.
@@ -32,7 +32,7 @@ create table member (
     period_from            timestamptz,
     period_until           timestamptz,
 
-    -- The groups are part of this row, because each event about the member carries them.
+    -- The groups are part of this row, because each event about the user carries them.
     group_ids              uuid[]      not null default '{}',
     note                   text,
     imported_at            timestamptz,
@@ -56,35 +56,35 @@ create table member (
     blocked_by             text, -- the name of the member of staff
     block_reason           text,
 
-    constraint member_email_once unique (email_key),
-    constraint member_mailbox_once unique (confirmed_mailbox),
-    constraint member_email_fits_an_envelope check (char_length(email) between 3 and 254),
-    constraint member_name_has_a_length check (char_length(name) between 1 and 100),
-    constraint member_grade_is_known check (grade in ('STANDARD', 'VIP')),
-    constraint member_role_is_known check (role in ('CUSTOMER', 'CELLAR', 'SUPPORT', 'ACCOUNTING', 'ADMIN')),
-    constraint member_confirmation_is_whole check (
+    constraint user_account_email_once unique (email_key),
+    constraint user_account_mailbox_once unique (confirmed_mailbox),
+    constraint user_account_email_fits_an_envelope check (char_length(email) between 3 and 254),
+    constraint user_account_name_has_a_length check (char_length(name) between 1 and 100),
+    constraint user_account_grade_is_known check (grade in ('STANDARD', 'VIP')),
+    constraint user_account_role_is_known check (role in ('CUSTOMER', 'CELLAR', 'SUPPORT', 'ACCOUNTING', 'ADMIN')),
+    constraint user_account_confirmation_is_whole check (
         email_confirmed = (confirmed_mailbox is not null) and email_confirmed = (confirmed_at is not null)),
-    constraint member_marketing_decision_is_whole check (
+    constraint user_account_marketing_decision_is_whole check (
         num_nulls(marketing_agreed, marketing_decided_at, marketing_source, unsubscribe_token) in (0, 4)),
-    constraint member_consent_statement_is_whole check (
+    constraint user_account_consent_statement_is_whole check (
         num_nulls(consent_given_where, consent_given_until, consent_stated_by, consent_stated_at) in (0, 4)),
-    constraint member_block_is_whole check (num_nulls(blocked_at, blocked_by, block_reason) in (0, 3))
+    constraint user_account_block_is_whole check (num_nulls(blocked_at, blocked_by, block_reason) in (0, 3))
 );
 
-create index member_staff on member (id) where role <> 'CUSTOMER';
-create index member_identity_hash on member (identity_hash) where identity_hash is not null;
-create index member_groups on member using gin (group_ids) where group_ids <> '{}';
-create index member_blocked on member (id) where blocked_at is not null;
-create unique index member_unsubscribe_token_once on member (unsubscribe_token) where unsubscribe_token is not null;
+create index user_account_staff on user_account (id) where role <> 'CUSTOMER';
+create index user_account_identity_hash on user_account (identity_hash) where identity_hash is not null;
+create index user_account_groups on user_account using gin (group_ids) where group_ids <> '{}';
+create index user_account_blocked on user_account (id) where blocked_at is not null;
+create unique index user_account_unsubscribe_token_once on user_account (unsubscribe_token) where unsubscribe_token is not null;
 
--- When the last event about each member was published. The audit compares the members that have changed
+-- When the last event about each user was published. The audit compares the users that have changed
 -- with the copies of other services, also those that were deleted.
-create table member_change (
+create table user_change (
     id         uuid primary key,
     changed_at timestamptz not null
 );
 
-create index member_change_changed_at on member_change (changed_at);
+create index user_change_changed_at on user_change (changed_at);
 
 -- The mailboxes that accounts had before they were deleted or changed their address, so that leaving and
 -- joining again during a sale is noticed without an identification agency, too.
@@ -115,19 +115,19 @@ create function containing(part text) returns tsquery language sql immutable str
     return (array_to_tsvector(array[left(part, 16)])::text || ':*')::tsquery;
 
 -- Every search reads the whole pending list, so it is kept short.
-create index member_search on member
+create index user_account_search on user_account
     using gin (suffixes(lower(replace(name, ' ', '') || ' ' || email)))
     with (gin_pending_list_limit = 128);
-create index member_name on member (lower(name), id);
-create index member_unclaimed on member (id) where unclaimed;
-create index member_marketing_agreed on member (id) where marketing_agreed;
+create index user_account_name on user_account (lower(name), id);
+create index user_account_unclaimed on user_account (id) where unclaimed;
+create index user_account_marketing_agreed on user_account (id) where marketing_agreed;
 
 -- Module email
 
 -- The links in mails that confirm an address, reset a password or claim an account.
 create table email_token (
     token_hash  bytea primary key, -- SHA-256; the token itself is not stored
-    customer_id uuid        not null references member (id) on delete cascade,
+    customer_id uuid        not null references user_account (id) on delete cascade,
     purpose     text        not null,
     email       text        not null,
     expires_at  timestamptz not null,
@@ -140,7 +140,7 @@ create table email_token (
 create index email_token_customer_id on email_token (customer_id);
 create index email_token_expires_at on email_token (expires_at);
 
--- How many links were sent to the unconfirmed addresses of one mailbox. A row does not belong to a member,
+-- How many links were sent to the unconfirmed addresses of one mailbox. A row does not belong to a user,
 -- because deleting an account must not reset it.
 create table mailbox_quota (
     mailbox_hash bytea primary key, -- an HMAC
@@ -154,7 +154,7 @@ create table mailbox_quota (
 create table marketing_decision (
     id          uuid primary key,
     number      bigint      generated always as identity,
-    customer_id uuid        not null references member (id) on delete cascade,
+    customer_id uuid        not null references user_account (id) on delete cascade,
     agreed      boolean     not null,
     decided_at  timestamptz not null,
     source      text        not null
@@ -168,12 +168,12 @@ create index marketing_decision_customer_id on marketing_decision (customer_id);
 -- that news may arrive before the payment's.
 create table order_bottles (
     order_id  uuid primary key,
-    member_id uuid references member (id) on delete cascade, -- null unless the order was large and paid
+    user_id uuid references user_account (id) on delete cascade, -- null unless the order was large and paid
     bottles   integer     not null,
     noted_at  timestamptz not null default now() -- when the order became known
 );
 
-create index order_bottles_member on order_bottles (member_id) where member_id is not null;
+create index order_bottles_user on order_bottles (user_id) where user_id is not null;
 
 -- Module group
 
@@ -196,17 +196,17 @@ create table person (
 -- Module staff
 
 create table staff_invitation (
-    customer_id uuid primary key references member (id) on delete cascade,
+    customer_id uuid primary key references user_account (id) on delete cascade,
     role        text        not null,
     token_hash  bytea       not null, -- SHA-256; the token itself is not stored
-    invited_by  uuid        not null references member (id) on delete cascade,
+    invited_by  uuid        not null references user_account (id) on delete cascade,
     expires_at  timestamptz not null,
     constraint staff_invitation_role_is_known check (role in ('CELLAR', 'SUPPORT', 'ACCOUNTING', 'ADMIN'))
 );
 
 create index staff_invitation_invited_by on staff_invitation (invited_by);
 
--- The history of roles. It is kept when the members leave.
+-- The history of roles. It is kept when the users leave.
 create table role_change (
     id          uuid primary key,
     customer_id uuid        not null,
@@ -237,7 +237,7 @@ create table api_key (
 
 -- Module password
 
--- Wrong passwords in a row, for each pair of an address and a client, whether a member has the address or
+-- Wrong passwords in a row, for each pair of an address and a client, whether a user has the address or
 -- not. The pair is hashed, because people type passwords into the address field, too.
 create table password_guess (
     address_hash bytea primary key,
@@ -251,9 +251,9 @@ create index password_guess_last_at on password_guess (last_at);
 
 -- Module secondfactor
 
--- An app on the member's phone computes codes from the secret (TOTP, RFC 6238).
+-- An app on the user's phone computes codes from the secret (TOTP, RFC 6238).
 create table second_factor (
-    customer_id    uuid primary key references member (id) on delete cascade,
+    customer_id    uuid primary key references user_account (id) on delete cascade,
     secret         bytea   not null,               -- encrypted
     confirmed      boolean not null default false, -- whether logins ask for a code
     last_step      bigint  not null default 0,     -- of the last code that was used
@@ -264,7 +264,7 @@ create table second_factor (
 
 create table passkey (
     id            uuid primary key,
-    customer_id   uuid        not null references member (id) on delete cascade,
+    customer_id   uuid        not null references user_account (id) on delete cascade,
     credential_id text        not null, -- chosen by the device, in base64url
     public_key    bytea       not null, -- as WebAuthn's attested credential data
     sign_count    bigint      not null, -- stays 0 if the device does not count
@@ -284,13 +284,13 @@ create table spent_passkey_challenge (
 
 -- Module login
 
--- Which person at an OpenID Connect provider logs in as which member.
+-- Which person at an OpenID Connect provider logs in as which user.
 create table provider_link (
     issuer          text        not null,
     subject         text        not null,
     provider        text        not null,
-    customer_id     uuid        not null references member (id) on delete cascade,
-    -- SHA-256 of the member's password_hash when the link was made: a new password ends the link.
+    customer_id     uuid        not null references user_account (id) on delete cascade,
+    -- SHA-256 of the user's password_hash when the link was made: a new password ends the link.
     password_digest bytea       not null,
     linked_at       timestamptz not null,
     -- The provider's refresh token, encrypted. It is kept only to end the link at the provider, and is
@@ -325,9 +325,9 @@ create table provider_login (
 -- One login. All refresh tokens that followed from it end together.
 create table refresh_family (
     id            uuid primary key,
-    customer_id   uuid        not null references member (id) on delete cascade,
+    customer_id   uuid        not null references user_account (id) on delete cascade,
     provider      text, -- null for a login with a password or a passkey
-    user_agent    text, -- of the login request, by which members tell their logins apart
+    user_agent    text, -- of the login request, by which users tell their logins apart
     created_at    timestamptz not null,
     ended_at      timestamptz,
     ended_because text,
@@ -354,10 +354,10 @@ create table refresh_token (
 create index refresh_token_family_id on refresh_token (family_id);
 create index refresh_token_expires_at on refresh_token (expires_at);
 
--- Access tokens that the gateways refuse although they have not expired. The member may be deleted.
+-- Access tokens that the gateways refuse although they have not expired. The user may be deleted.
 create table token_revocation (
     customer_id   uuid primary key,
-    -- Tokens that name a lower version of the member are refused.
+    -- Tokens that name a lower version of the user are refused.
     first_version bigint      not null,
     revoked_at    timestamptz not null
 );

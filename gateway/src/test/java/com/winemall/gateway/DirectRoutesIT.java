@@ -69,7 +69,7 @@ class DirectRoutesIT {
     }
 
     @Test
-    void a_visitor_does_not_get_what_members_share() {
+    void a_visitor_does_not_get_what_users_share() {
         assertThat(Client.of(port).getAsCustomer("/api/stores", OWN_PAGE).status()).isEqualTo(200);
 
         var refusal = Client.of(port).get("/api/stores", OWN_PAGE);

@@ -231,7 +231,7 @@ class EntriesIT {
     void entries_that_are_refused_do_not_wait_in_the_queue() {
         var slow = Sinks.<Object>one();
         reply(_ -> slow.asMono());
-        try (var page = OpenPage.ofMember(port, token)) {
+        try (var page = OpenPage.ofUser(port, token)) {
             for (int i = 0; i < 2 * PERSON_BURST; i++) {
                 page.say(Map.of("type", "enter", "path", path));
             }
@@ -328,7 +328,7 @@ class EntriesIT {
         var slow = Sinks.<Object>one();
         reply(_ -> batches.size() == 1 ? slow.asMono() : Mono.just(ADMITTED));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
-                var page = OpenPage.ofMember(port, token)) {
+                var page = OpenPage.ofUser(port, token)) {
             threads.execute(() -> enter("{}"));
             await().atMost(TIMEOUT).until(() -> batches.size() == 1);
             threads.execute(() -> enter("{}", "Idempotency-Key", "before"));
@@ -373,23 +373,23 @@ class EntriesIT {
     }
 
     @Test
-    void a_connection_can_only_enter_and_only_for_a_member_within_the_limits() {
+    void a_connection_can_only_enter_and_only_for_a_user_within_the_limits() {
         reply(_ -> Mono.just(ADMITTED));
         try (var visitor = OpenPage.ofVisitor(port, "/api/live");
-                var member = OpenPage.ofMember(port, token)) {
+                var user = OpenPage.ofUser(port, token)) {
             visitor.say(Map.of("type", "enter", "path", path));
-            member.say(Map.of("type", "enter", "path", "/api/orders"));
+            user.say(Map.of("type", "enter", "path", "/api/orders"));
 
             assertThat(visitor.await("answer").at("/body/code").asString())
                     .isEqualTo("UNAUTHENTICATED");
-            assertThat(member.await("answer").at("/body/code").asString())
+            assertThat(user.await("answer").at("/body/code").asString())
                     .isEqualTo("INVALID_REQUEST");
             assertThat(batches).isEmpty();
 
             for (int i = 0; i < 2 * PERSON_BURST + 5; i++) {
-                member.say(Map.of("type", "enter", "path", path));
+                user.say(Map.of("type", "enter", "path", path));
             }
-            var refusal = member.await("answer", it -> it.path("status").asInt() == 429);
+            var refusal = user.await("answer", it -> it.path("status").asInt() == 429);
             assertThat(refusal.path("retryAfter").asInt()).isPositive();
         }
     }
@@ -400,7 +400,7 @@ class EntriesIT {
         reply(_ -> slow.asMono());
         reply(FakeBackends.COUPONS, "/batches/claims", _ -> Mono.just(ADMITTED));
         var claims = "/api/coupon-campaigns/" + sale + "/claims";
-        try (var page = OpenPage.ofMember(port, token)) {
+        try (var page = OpenPage.ofUser(port, token)) {
             page.say(Map.of("type", "enter", "id", 1, "path", path));
             page.say(Map.of("type", "enter", "id", 2, "path", claims));
 

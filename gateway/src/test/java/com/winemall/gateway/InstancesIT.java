@@ -145,7 +145,7 @@ class InstancesIT {
     @Test
     void the_live_feed_moves_to_an_instance_that_is_up() {
         var customer = Client.newCustomer();
-        try (var page = OpenPage.ofMember(port, Tokens.of(customer)).watching()) {
+        try (var page = OpenPage.ofUser(port, Tokens.of(customer)).watching()) {
             FIRST.stop();
 
             await().until(() -> SECOND.feed().has(customer));

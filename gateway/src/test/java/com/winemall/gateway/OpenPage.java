@@ -45,7 +45,7 @@ final class OpenPage implements AutoCloseable, WebSocket.Listener {
                         .join();
     }
 
-    static OpenPage ofMember(int port, String token, String... headers) {
+    static OpenPage ofUser(int port, String token, String... headers) {
         return with(BROWSER.newWebSocketBuilder().subprotocols("bearer", token), port, headers);
     }
 

@@ -52,7 +52,7 @@ class OverloadIT {
         var picture = "/api/shop/pictures/" + "0".repeat(32) + ".png";
         assertThat(Client.of(port).get(picture).status()).isEqualTo(503);
         assertThat(Client.of(port).get("/api/products").status()).isEqualTo(200);
-        assertThat(OpenPage.status(() -> OpenPage.ofMember(port, Tokens.of(Client.newCustomer()))))
+        assertThat(OpenPage.status(() -> OpenPage.ofUser(port, Tokens.of(Client.newCustomer()))))
                 .isEqualTo(101);
     }
 
@@ -81,7 +81,7 @@ class OverloadIT {
 
         assertThat(Client.of(port).get("/api/products", "Cookie", "access=" + token).status())
                 .isEqualTo(200);
-        assertThat(OpenPage.status(() -> OpenPage.ofMember(port, token))).isEqualTo(101);
+        assertThat(OpenPage.status(() -> OpenPage.ofUser(port, token))).isEqualTo(101);
     }
 
     @Test

@@ -107,16 +107,16 @@ class SettingsIT {
         var price = new AtomicInteger(1);
         PRODUCTS.script(wine, _ -> Mono.just(Map.of("price", price.get())));
         try (var visitor = OpenPage.ofVisitor(port, "/api/live").watching(wine, "/api/holiday");
-                var member = OpenPage.ofMember(port, Tokens.of(Client.newCustomer()));
-                var adult = OpenPage.ofMember(port, Tokens.ofAnAdult(Client.newCustomer()))) {
-            Stream.of(visitor, member.watching(wine), adult.watching(wine))
+                var user = OpenPage.ofUser(port, Tokens.of(Client.newCustomer()));
+                var adult = OpenPage.ofUser(port, Tokens.ofAnAdult(Client.newCustomer()))) {
+            Stream.of(visitor, user.watching(wine), adult.watching(wine))
                     .forEach(page -> page.await("resource", it -> it.at("/body").has("price")));
 
             publish(ORDERS, null, null, new AgeRule(AdultsOnly.ACCESS));
             price.set(2);
 
             adult.await("resource", it -> it.at("/body/price").asInt(0) == 2);
-            for (var page : List.of(visitor, member)) {
+            for (var page : List.of(visitor, user)) {
                 page.await("resource", it -> !it.has("body"));
                 assertThat(page.frames("resource"))
                         .noneMatch(it -> it.at("/body/price").asInt(0) == 2)

@@ -147,7 +147,7 @@ class SharesIT {
         var token =
                 Tokens.with(TestClock.now().plusSeconds(60), customer, "name", "x".repeat(4_000));
 
-        assertThat(OpenPage.status(() -> OpenPage.ofMember(port, token))).isEqualTo(401);
+        assertThat(OpenPage.status(() -> OpenPage.ofUser(port, token))).isEqualTo(401);
         assertThat(Client.of(port).get("/api/products", "X-Note", "x".repeat(8_000)).code())
                 .isEqualTo("INVALID_REQUEST");
     }
@@ -203,7 +203,7 @@ class SharesIT {
     }
 
     @Test
-    void visitors_do_not_use_up_the_rate_limit_of_the_members_at_their_address() {
+    void visitors_do_not_use_up_the_rate_limit_of_the_users_at_their_address() {
         var client = Client.from(port, address);
 
         assertThat(Stream.generate(() -> client.get("/api/products").status()).limit(60))

@@ -97,7 +97,7 @@ class WebSocketIT {
     void the_connections_of_a_customer_are_limited() {
         var last = Stream.generate(this::open).limit(10).toList().getLast().watching();
 
-        var refusal = OpenPage.refusal(() -> OpenPage.ofMember(port, token)).orElseThrow();
+        var refusal = OpenPage.refusal(() -> OpenPage.ofUser(port, token)).orElseThrow();
         last.close();
 
         assertThat(refusal.statusCode()).isEqualTo(429);
@@ -114,7 +114,7 @@ class WebSocketIT {
     @Test
     void a_connection_ends_when_its_token_expires() {
         var expiry = TestClock.now().plusSeconds(60);
-        var page = keep(OpenPage.ofMember(port, Tokens.until(expiry, customer))).watching();
+        var page = keep(OpenPage.ofUser(port, Tokens.until(expiry, customer))).watching();
 
         TestClock.RUNNING.advanceTo(expiry);
 
@@ -124,7 +124,7 @@ class WebSocketIT {
     @Test
     void a_connection_ends_when_its_token_is_revoked() {
         var page = open();
-        var other = keep(OpenPage.ofMember(port, Tokens.of(Client.newCustomer())));
+        var other = keep(OpenPage.ofUser(port, Tokens.of(Client.newCustomer())));
 
         FakeBackends.USERS.revoke(customer);
 
@@ -154,7 +154,7 @@ class WebSocketIT {
 
     @Test
     void all_pages_of_a_customer_get_a_change_and_no_other_page_does() {
-        var stranger = keep(OpenPage.ofMember(port, Tokens.of(Client.newCustomer())));
+        var stranger = keep(OpenPage.ofUser(port, Tokens.of(Client.newCustomer())));
         var one = open().watching();
         var other = open().watching();
 
@@ -291,9 +291,9 @@ class WebSocketIT {
     @Test
     void a_page_can_watch_only_what_is_shared_with_it() {
         var page = visitor().watching("/api/orders", "/api/stores", release + "/entries", release);
-        var member = open().watching("/api/stores");
+        var user = open().watching("/api/stores");
 
-        member.await("resource");
+        user.await("resource");
         page.await("resource");
 
         assertThat(page.frames("resource"))
@@ -355,7 +355,7 @@ class WebSocketIT {
     }
 
     private OpenPage open() {
-        var page = keep(OpenPage.ofMember(port, token));
+        var page = keep(OpenPage.ofUser(port, token));
         await().atMost(OpenPage.TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> FEED.has(customer));
@@ -372,7 +372,7 @@ class WebSocketIT {
     }
 
     private int status(String shown, String... headers) {
-        return OpenPage.status(() -> OpenPage.ofMember(port, shown, headers));
+        return OpenPage.status(() -> OpenPage.ofUser(port, shown, headers));
     }
 
     private static Map<String, Object> order(String status) {

@@ -14,7 +14,7 @@ import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
@@ -45,7 +45,7 @@ import org.springframework.transaction.support.TransactionOperations;
 @Tag("nightly")
 class AddedColumnsIT {
 
-    private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);
+    private static final AccountState CONFIRMED = new AccountState(List.of(), false, false, null);
 
     private final DataSource database;
     private final JdbcClient jdbc;

@@ -17,7 +17,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.mail.OpenTransaction;
@@ -118,7 +118,7 @@ class ConsumerDeadlockIT {
     @Test
     void a_new_address_leaves_the_mails_that_are_locked_for_later() {
         transaction.executeWithoutResult(_ -> poll("mail", completed(older), completed(newer)));
-        var confirmed = new Membership(List.of(), false, false, null);
+        var confirmed = new AccountState(List.of(), false, false, null);
         var registered =
                 new CustomerRegistered(
                         customer, 1, customer + "@example.com", "Jane", "en", now, confirmed);

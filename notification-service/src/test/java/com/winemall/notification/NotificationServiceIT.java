@@ -58,7 +58,7 @@ import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -114,7 +114,7 @@ import tools.jackson.databind.json.JsonMapper;
 @NotificationTest
 class NotificationServiceIT {
 
-    private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);
+    private static final AccountState CONFIRMED = new AccountState(List.of(), false, false, null);
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final LinkTokenCipher LINK_TOKENS =
             new LinkTokenCipher(
@@ -526,7 +526,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_member_is_told_about_a_new_passkey() {
+    void a_user_is_told_about_a_new_passkey() {
         USERS.send(registered("Jane", "en"));
         awaitVersion(1);
         LINKS.send(new LinkRequest.PasskeyAdded(customer, 1, TestClock.now()));
@@ -882,7 +882,7 @@ class NotificationServiceIT {
                 "Jane",
                 "en",
                 TestClock.now(),
-                new Membership(groups, unclaimed, false, decision));
+                new AccountState(groups, unclaimed, false, decision));
     }
 
     private void awaitVersion(long version) {

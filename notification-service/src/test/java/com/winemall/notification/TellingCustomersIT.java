@@ -256,11 +256,11 @@ class TellingCustomersIT {
     @Test
     void those_who_got_an_announcement_hear_of_each_move_and_of_the_cancellation(
             @Autowired AnnouncementCorrectionJob corrections) {
-        var told = members(1, true).getFirst();
+        var told = users(1, true).getFirst();
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
         awaitEnd(path, "SENT");
-        var newcomer = members(1, true).getFirst();
+        var newcomer = users(1, true).getFirst();
         corrections.run();
         assertThat(kindsTo(told)).hasSize(1);
 
@@ -281,7 +281,7 @@ class TellingCustomersIT {
     @Test
     void a_lookup_that_another_instance_has_overtaken_does_not_move_the_sale_back(
             @Autowired AnnouncementCorrectionJob corrections) {
-        var told = members(1, true).getFirst();
+        var told = users(1, true).getFirst();
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
         awaitEnd(path, "SENT");
@@ -305,9 +305,9 @@ class TellingCustomersIT {
 
     @Test
     void an_announcement_is_seen_tested_and_sent_to_the_customers_of_its_group_who_agreed() {
-        var agreed = members(1, true).getFirst();
-        var didNotAgree = members(1, false).getFirst();
-        var outsider = members(1, true).getFirst();
+        var agreed = users(1, true).getFirst();
+        var didNotAgree = users(1, false).getFirst();
+        var outsider = users(1, true).getFirst();
         jdbc.sql("update customer set groups = '{}' where id = ?").param(outsider.value()).update();
         var path = draft();
 
@@ -351,7 +351,7 @@ class TellingCustomersIT {
     @Test
     @Tag("nightly")
     void steps_that_are_taken_again_after_a_crash_write_no_second_mail() {
-        members(2_500, true);
+        users(2_500, true);
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
         awaitProgress(path, "all_written");
@@ -371,7 +371,7 @@ class TellingCustomersIT {
 
     @Test
     void a_scheduled_announcement_is_not_sent_if_its_release_has_sold_out() {
-        var customer = members(1, true).getFirst();
+        var customer = users(1, true).getFirst();
         var path = draft();
         call(
                 PUT,
@@ -390,7 +390,7 @@ class TellingCustomersIT {
 
     @Test
     void waiting_mails_follow_a_change_of_the_wine_and_stop_when_the_release_is_cancelled() {
-        members(900, true);
+        users(900, true);
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
         awaitProgress(path, "all_written");
@@ -424,7 +424,7 @@ class TellingCustomersIT {
         assertThat(call(DELETE, path + "/sending", ADMIN, null, 200).path("status").asString())
                 .isEqualTo("DRAFT");
         call(PUT, path + "/sending", ADMIN, later, 200);
-        var newcomer = members(1, true).getFirst();
+        var newcomer = users(1, true).getFirst();
         assertThat(progress(path, "due_at = send_at")).isTrue();
         TestClock.RUNNING.advance(Duration.ofHours(1));
 
@@ -433,8 +433,8 @@ class TellingCustomersIT {
 
     @Test
     void the_estimate_warns_if_the_last_mail_would_leave_after_the_opening() {
-        members(500, true);
-        members(3, false);
+        users(500, true);
+        users(3, false);
         var estimate = draft() + "/estimate?sendAt=";
         var opening = now.plus(Duration.ofDays(1));
 
@@ -555,11 +555,11 @@ class TellingCustomersIT {
     }
 
     private CustomerId customer() {
-        return members(1, false).getFirst();
+        return users(1, false).getFirst();
     }
 
     /// Adds customers to this test's group. A customer's id is also their token to unsubscribe.
-    private List<CustomerId> members(int count, boolean agreed) {
+    private List<CustomerId> users(int count, boolean agreed) {
         return jdbc.sql(
                         """
                         insert into customer (id, version, email, name, locale, has_left, groups,

@@ -3,7 +3,7 @@ package com.winemall.order;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.HeldBeacon;
-import com.winemall.order.sales.InMemoryMemberClient;
+import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.order.shop.BottleSizeClient;
 import com.winemall.order.shop.StockClient;
 import com.winemall.settings.CurrentSettings;
@@ -68,8 +68,8 @@ public @interface OrderServiceTest {
 
         @Bean
         @Primary
-        InMemoryMemberClient knownMembers() {
-            return new InMemoryMemberClient();
+        InMemoryUserClient knownUsers() {
+            return new InMemoryUserClient();
         }
 
         @Bean

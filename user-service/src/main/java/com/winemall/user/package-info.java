@@ -1,4 +1,4 @@
-/// user-service: members, login and tokens.
+/// user-service: users, login and tokens.
 @NullMarked
 package com.winemall.user;
 

@@ -26,17 +26,17 @@ class AddedColumnsIT {
         AddedColumns.assertHarmless(
                 database,
                 () -> {
-                    var member = api.aMember();
-                    assertThat(api.login(member.email(), "a wrong one").status()).isEqualTo(401);
-                    assertThat(api.refresh(member.refreshToken()).status()).isEqualTo(200);
+                    var user = api.aUser();
+                    assertThat(api.login(user.email(), "a wrong one").status()).isEqualTo(401);
+                    assertThat(api.refresh(user.refreshToken()).status()).isEqualTo(200);
                     assertThat(
                                     api.patch(
                                                     "/api/users/me",
                                                     Map.of("name", "Bora"),
-                                                    member.bearer())
+                                                    user.bearer())
                                             .status())
                             .isEqualTo(200);
-                    assertThat(api.leave(member).status()).isEqualTo(204);
+                    assertThat(api.leave(user).status()).isEqualTo(204);
                 });
     }
 }

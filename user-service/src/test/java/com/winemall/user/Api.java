@@ -47,11 +47,11 @@ public final class Api {
     }
 
     /// Signs up and logs in.
-    public Account aMember() {
-        return aMember(anAddress());
+    public Account aUser() {
+        return aUser(anAddress());
     }
 
-    public Account aMember(String email) {
+    public Account aUser(String email) {
         var joined = post("/api/users", signUpOf(email));
         if (joined.status() != 201) {
             throw new IllegalStateException("cannot join: " + joined);
@@ -61,13 +61,13 @@ public final class Api {
                 joined.text("id"), email, tokens.text("accessToken"), tokens.text("refreshToken"));
     }
 
-    /// Counts the member's address as confirmed, without waiting for its link.
-    public Account confirmed(Account member) {
+    /// Counts the user's address as confirmed, without waiting for its link.
+    public Account confirmed(Account user) {
         jdbc.sql(
-                        "update member set email_confirmed = true, confirmed_at = created_at, confirmed_mailbox = email_key where id = ?::uuid")
-                .param(member.id())
+                        "update user_account set email_confirmed = true, confirmed_at = created_at, confirmed_mailbox = email_key where id = ?::uuid")
+                .param(user.id())
                 .update();
-        return member;
+        return user;
     }
 
     public String administratorToken() {
@@ -96,7 +96,7 @@ public final class Api {
                 .anyMatch(it -> it.includes(claims));
     }
 
-    /// Returns what a gateway reads about this member.
+    /// Returns what a gateway reads about this user.
     public List<Revocation> revocations(String id, String query) {
         var answer = get("/revocations" + query, ServiceKeys.HEADER, TestTokens.SERVICE_KEY);
         return Stream.of(JSON.readValue(answer.body(), Revocation[].class))
@@ -104,8 +104,8 @@ public final class Api {
                 .toList();
     }
 
-    public Answer leave(Account member) {
-        return send("DELETE", "/api/users/me", json(Map.of("password", PASSWORD)), member.bearer());
+    public Answer leave(Account user) {
+        return send("DELETE", "/api/users/me", json(Map.of("password", PASSWORD)), user.bearer());
     }
 
     public Answer get(String path, String... headers) {
@@ -140,7 +140,7 @@ public final class Api {
                 "Bearer " + administratorToken());
     }
 
-    /// Returns the profile of the member with this address, as staff see it.
+    /// Returns the profile of the user with this address, as staff see it.
     public JsonNode profileOf(String email) {
         return post(
                         "/api/users/lookups",

@@ -10,7 +10,7 @@ import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.contracts.user.LinkRequest.StaffInvited;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.settings.ServiceKeys;
@@ -26,7 +26,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.env.MockEnvironment;
 
-/// Reads the events about members that are published from now on.
+/// Reads the events about users that are published from now on.
 public final class UserEvents implements AutoCloseable {
 
     private static final LinkTokenCipher LINK_TOKENS =
@@ -44,7 +44,7 @@ public final class UserEvents implements AutoCloseable {
         this.jdbc = jdbc;
     }
 
-    /// The changes of a member, in order. Waits until the outbox is empty, and until an event sent
+    /// The changes of a user, in order. Waits until the outbox is empty, and until an event sent
     /// afterwards to the same partition has arrived.
     public List<UserEvent> about(String id) {
         var mark =
@@ -53,12 +53,12 @@ public final class UserEvents implements AutoCloseable {
         return upTo(mark, topic, UserEvent::version);
     }
 
-    /// The membership in the last event about a member.
-    public Membership membership(String id) {
+    /// The account state in the last event about a user.
+    public AccountState accountState(String id) {
         return Objects.requireNonNull(
                 switch (about(id).getLast()) {
-                    case UserEvent.CustomerRegistered event -> event.membership();
-                    case UserEvent.CustomerChanged event -> event.membership();
+                    case UserEvent.CustomerRegistered event -> event.accountState();
+                    case UserEvent.CustomerChanged event -> event.accountState();
                     default -> null;
                 });
     }
@@ -113,7 +113,7 @@ public final class UserEvents implements AutoCloseable {
         return topic.records();
     }
 
-    /// Number of committed messages about a member that are not sent yet.
+    /// Number of committed messages about a user that are not sent yet.
     public int waiting(String id) {
         return jdbc.sql("select count(*) from outbox where message_key = :id")
                 .param("id", id)

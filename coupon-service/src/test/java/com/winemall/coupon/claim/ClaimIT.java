@@ -162,10 +162,10 @@ class ClaimIT {
         mall.claim(campaign, ben);
         mall.claim(campaign, cleo);
 
-        try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
+        try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
             var left = new CustomerLeft(ben, 2, clock.instant());
-            members.send(left);
-            members.send(left);
+            users.send(left);
+            users.send(left);
         }
 
         await().untilAsserted(() ->
@@ -466,7 +466,7 @@ class ClaimIT {
     }
 
     @Test
-    void claims_need_a_member_and_an_existing_campaign() {
+    void claims_need_a_user_and_an_existing_campaign() {
         var campaign = mall.campaignOf(1);
         var unknown = new CampaignId(ids.next());
         var anna = mall.aCustomer();

@@ -132,7 +132,7 @@ class CallRolesTest {
     void every_call_is_for_the_roles_that_its_operation_states() {
         DECLARED.forEach((call, roles) -> {
             boolean isPublic = roles.contains(AccessRules.ANYONE);
-            boolean isForMembers =
+            boolean isForUsers =
                     isPublic || roles.contains(AccessRules.ANY_TOKEN) || roles.contains("CUSTOMER");
             boolean isForServices = roles.contains(AccessRules.SERVICE);
             // Spring answers HEAD wherever there is a GET.
@@ -145,7 +145,7 @@ class CallRolesTest {
                     assertThat(isAllowed(target, role))
                             .as("%s for %s", target, role)
                             .isEqualTo(
-                                    isForMembers
+                                    isForUsers
                                             || roles.contains(role)
                                             || (role.equals("ADMIN") && !isForServices));
                 }

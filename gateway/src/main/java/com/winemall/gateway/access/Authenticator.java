@@ -50,8 +50,8 @@ public class Authenticator {
                         : new Identity.Anonymous());
     }
 
-    /// Returns the member authenticated by a document request's cookie, if any.
-    public Mono<Optional<Jwt>> memberOf(@Nullable String cookie) {
+    /// Returns the user authenticated by a document request's cookie, if any.
+    public Mono<Optional<Jwt>> userOf(@Nullable String cookie) {
         return cookie == null
                 ? Mono.just(Optional.empty())
                 : verify(cookie)

@@ -77,8 +77,8 @@ public class RevocationCache {
         return revocation != null && revocation.includes(token.getClaims());
     }
 
-    /// Returns the ids of the members who have revoked tokens.
-    public Set<String> members() {
+    /// Returns the ids of the users who have revoked tokens.
+    public Set<String> users() {
         return Collections.unmodifiableSet(known.asMap().keySet());
     }
 

@@ -8,8 +8,8 @@ import org.springframework.security.oauth2.jwt.Jwt;
 /// the same responses, so they can share a document.
 public enum AccessLevel {
     VISITOR,
-    MEMBER,
-    /// A member who has passed the age check, or one of the staff.
+    USER,
+    /// A user who has passed the age check, or one of the staff.
     ADULT;
 
     /// @param reader a verified token; null for a visitor who is not logged in
@@ -19,6 +19,6 @@ public enum AccessLevel {
         }
         return Boolean.TRUE.equals(reader.getClaims().get("adult")) || AccessToken.isOfStaff(reader)
                 ? ADULT
-                : MEMBER;
+                : USER;
     }
 }

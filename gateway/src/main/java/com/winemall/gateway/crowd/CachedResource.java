@@ -20,12 +20,12 @@ enum CachedResource {
             UpstreamService.COUPON_SERVICE, Audience.CATALOGUE, "/api/coupon-campaigns\\?size=100"),
     SHOP(UpstreamService.ORDER_SERVICE, Audience.ALL, "/api/(holiday|fulfilment)"),
     LOGIN_PROVIDERS(UpstreamService.USER_SERVICE, Audience.ALL, "/api/login-providers"),
-    STORES(UpstreamService.ORDER_SERVICE, Audience.MEMBERS, "/api/stores");
+    STORES(UpstreamService.ORDER_SERVICE, Audience.USERS, "/api/stores");
 
     /// Who may read a resource. The services' own rules are the same.
     enum Audience {
         ALL,
-        MEMBERS,
+        USERS,
         /// All visitors, or only adults and staff if the age check is `ACCESS`.
         CATALOGUE
     }

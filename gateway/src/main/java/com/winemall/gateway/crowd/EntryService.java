@@ -37,7 +37,7 @@ class EntryService {
 
     private static final int WAITING_MAX = 30_000;
     private static final int WAITING_PER_ADDRESS = 2_000;
-    private static final int WAITING_PER_MEMBER = 20;
+    private static final int WAITING_PER_USER = 20;
 
     private final Map<PoolKind, EntryQueue> queues = new EnumMap<>(PoolKind.class);
     private final Map<PoolKind, Quota> places = new EnumMap<>(PoolKind.class);
@@ -63,7 +63,7 @@ class EntryService {
             places.put(
                     kind,
                     quotas.create(
-                            kind.label(), WAITING_MAX, WAITING_PER_ADDRESS, WAITING_PER_MEMBER));
+                            kind.label(), WAITING_MAX, WAITING_PER_ADDRESS, WAITING_PER_USER));
         }
     }
 

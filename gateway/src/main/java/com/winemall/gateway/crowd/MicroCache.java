@@ -106,7 +106,7 @@ public class MicroCache {
     private boolean needsLogin(CachedResource resource) {
         return switch (resource.audience) {
             case ALL -> false;
-            case MEMBERS -> true;
+            case USERS -> true;
             case CATALOGUE -> settings.get().age().adultCheck() == AdultsOnly.ACCESS;
         };
     }
@@ -117,7 +117,7 @@ public class MicroCache {
         }
         return switch (reader) {
             case VISITOR -> false;
-            case MEMBER -> resource.audience == CachedResource.Audience.MEMBERS;
+            case USER -> resource.audience == CachedResource.Audience.USERS;
             case ADULT -> true;
         };
     }

@@ -88,7 +88,7 @@ class PageConnectionRegistry implements OrderFeedClient.Listener, SmartLifecycle
         }
     }
 
-    /// Whether this gateway takes another connection of a member, or of a visitor without a token.
+    /// Whether this gateway takes another connection of a user, or of a visitor without a token.
     boolean hasRoom(@Nullable Jwt token) {
         return isRunning()
                 && all.size() < settings.max()
@@ -104,7 +104,7 @@ class PageConnectionRegistry implements OrderFeedClient.Listener, SmartLifecycle
         return !now.isBefore(Objects.requireNonNull(token.getExpiresAt()));
     }
 
-    /// Whether this member or IP address has reached its connection limit.
+    /// Whether this user or IP address has reached its connection limit.
     boolean hasTooMany(Client client) {
         var trial = connections.tryTake(client);
         if (trial == null) {
@@ -208,7 +208,7 @@ class PageConnectionRegistry implements OrderFeedClient.Listener, SmartLifecycle
     }
 
     private void checkAll() {
-        revocations.members().forEach(this::closeRevoked);
+        revocations.users().forEach(this::closeRevoked);
         long nanos = System.nanoTime();
         var now = clock.instant();
         for (var page : all) {
@@ -221,8 +221,8 @@ class PageConnectionRegistry implements OrderFeedClient.Listener, SmartLifecycle
         }
     }
 
-    private void closeRevoked(String member) {
-        for (var page : byCustomer.getOrDefault(member, List.of())) {
+    private void closeRevoked(String user) {
+        for (var page : byCustomer.getOrDefault(user, List.of())) {
             if (revocations.include(Objects.requireNonNull(page.token()))) {
                 page.close(CloseReason.REVOKED);
             }

@@ -37,12 +37,12 @@ public class WaitingRoom {
 
     private static final Duration PASS_LIFETIME = Duration.ofMinutes(15);
 
-    /// Documents for one pass or one member. Navigation within the storefront loads none.
+    /// Documents for one pass or one user. Navigation within the storefront loads none.
     private static final int SKIPS_PER_WINDOW = 20;
 
     private static final int FLOOD_REFRESH_SECONDS = 5;
 
-    /// The skips by admitted [Ticket] or member id. The window is as long as a ticket's lifetime,
+    /// The skips by admitted [Ticket] or user id. The window is as long as a ticket's lifetime,
     /// so that a replayed ticket counts as its pass, and does not return to the head of the queue.
     private final Cache<Object, AtomicInteger> skips =
             Caffeine.newBuilder()
@@ -100,9 +100,9 @@ public class WaitingRoom {
             return Mono.just(new Admission.Admitted());
         }
         var ticket = claims == null || hasPass ? null : claims.ticket();
-        return memberOf(exchange)
-                .flatMap(member ->
-                        member.map(Jwt::getSubject).filter(this::trySkip).isPresent()
+        return userOf(exchange)
+                .flatMap(user ->
+                        user.map(Jwt::getSubject).filter(this::trySkip).isPresent()
                                 ? Mono.just(new Admission.Admitted())
                                 : join(exchange, ticket));
     }
@@ -112,7 +112,7 @@ public class WaitingRoom {
         var claims = claimsOf(exchange);
         return claims != null && claims.isPass()
                 ? Mono.just(true)
-                : memberOf(exchange).map(Optional::isPresent);
+                : userOf(exchange).map(Optional::isPresent);
     }
 
     private Mono<Admission> join(NettyExchange exchange, @Nullable Ticket presented) {
@@ -148,8 +148,8 @@ public class WaitingRoom {
         return skips.get(holder, _ -> new AtomicInteger()).incrementAndGet() <= SKIPS_PER_WINDOW;
     }
 
-    private Mono<Optional<Jwt>> memberOf(NettyExchange exchange) {
-        return authenticator.memberOf(AccessCookie.of(exchange));
+    private Mono<Optional<Jwt>> userOf(NettyExchange exchange) {
+        return authenticator.userOf(AccessCookie.of(exchange));
     }
 
     private @Nullable Claims claimsOf(NettyExchange exchange) {

@@ -24,7 +24,7 @@ import reactor.netty.http.websocket.WebsocketInbound;
 @Component
 class WebSocketRoute implements DirectRoute {
 
-    private static final String FOR_MEMBERS = "/api/orders/live";
+    private static final String FOR_USERS = "/api/orders/live";
     private static final String FOR_ALL = "/api/live";
 
     /// An entry for twelve wines takes a little more than half of this.
@@ -53,12 +53,12 @@ class WebSocketRoute implements DirectRoute {
 
     @Override
     public String name() {
-        return FOR_MEMBERS;
+        return FOR_USERS;
     }
 
     @Override
     public boolean matches(HttpMethod method, String path) {
-        return path.equals(FOR_MEMBERS) || path.equals(FOR_ALL);
+        return path.equals(FOR_USERS) || path.equals(FOR_ALL);
     }
 
     @Override

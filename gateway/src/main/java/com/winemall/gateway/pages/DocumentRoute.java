@@ -123,9 +123,9 @@ class DocumentRoute implements DirectRoute {
 
     private Mono<Void> send(NettyExchange exchange, PageAddress address, boolean isPrivate) {
         return authenticator
-                .memberOf(
+                .userOf(
                         PreloadRenderer.existFor(address.page()) ? AccessCookie.of(exchange) : null)
-                .flatMap(member -> documents.of(address, exchange.headers(), member.orElse(null)))
+                .flatMap(user -> documents.of(address, exchange.headers(), user.orElse(null)))
                 .map(document -> isPrivate ? document.asPrivate() : document)
                 .flatMap(document ->
                         exchange.send(

@@ -11,7 +11,7 @@ import org.springframework.http.MediaType;
 record HtmlDocument(HttpStatus status, CompressedBody content, String policy, boolean isPublic) {
 
     /// Browsers always revalidate, because a document embeds the time and the release state. The
-    /// response does not vary by cookie: a public document also works for a member.
+    /// response does not vary by cookie: a public document also works for a user.
     private static final String PUBLIC = "public, max-age=0, s-maxage=1, must-revalidate";
 
     private static final String PRIVATE = "no-cache, private";

@@ -92,20 +92,20 @@ class HtmlDocumentRenderer {
         return entryPoints.keySet();
     }
 
-    /// @param member a verified token; null for a visitor who is not logged in
-    Mono<HtmlDocument> of(PageAddress asked, HttpHeaders request, @Nullable Jwt member) {
+    /// @param user a verified token; null for a visitor who is not logged in
+    Mono<HtmlDocument> of(PageAddress asked, HttpHeaders request, @Nullable Jwt user) {
         // Only the documents of listed pages depend on the id. All orders share one.
         var address =
                 heads.listed().contains(asked.page())
                         ? asked
                         : new PageAddress(asked.origin(), asked.page(), "", null);
         var language = languageOf(asked, request);
-        var variant = new Variant(address, language, AccessLevel.of(member));
+        var variant = new Variant(address, language, AccessLevel.of(user));
         var now = new Moment(clock.instant().getEpochSecond(), settings.get());
         var last = written.getIfPresent(variant);
         return last != null && last.at().equals(now)
                 ? Mono.just(last.document())
-                : write(variant, now, member);
+                : write(variant, now, user);
     }
 
     HtmlDocument notFound(String entryPoint, HttpHeaders request) {
@@ -118,7 +118,7 @@ class HtmlDocumentRenderer {
 
     /// An incomplete document is not cached, because the cause may be this visitor's exhausted
     /// quota.
-    private Mono<HtmlDocument> write(Variant variant, Moment now, @Nullable Jwt member) {
+    private Mono<HtmlDocument> write(Variant variant, Moment now, @Nullable Jwt user) {
         var address = variant.address();
         var entryPoint = entryPointOf(address);
         // CatalogueClient has logged the cause of an error. The document is served anyway, and its
@@ -128,7 +128,7 @@ class HtmlDocumentRenderer {
                 heads.html(address)
                         .map(html -> new HeadFragment(html, true))
                         .onErrorResume(_ -> Mono.just(new HeadFragment(heads.plain(), false)));
-        return Mono.zip(head, preloads.html(address, member), HeadFragment::and)
+        return Mono.zip(head, preloads.html(address, user), HeadFragment::and)
                 .map(tags -> {
                     boolean isPublic = tags.isComplete() && isPublic(variant);
                     var document =

@@ -29,7 +29,7 @@ record HtmlHead(
     /// This green can be seen on both light and dark tabs.
     private static final String ICON_GREEN = "#388065";
 
-    /// The head of pages that search engines must not list: those for members and staff, and those
+    /// The head of pages that search engines must not list: those for users and staff, and those
     /// that do not exist.
     static String unlisted(Look look) {
         return plain(look) + "\n    " + meta("name", "robots", "noindex");

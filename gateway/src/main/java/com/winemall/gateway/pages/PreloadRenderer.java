@@ -59,7 +59,7 @@ class PreloadRenderer {
     }
 
     /// Returns a script element for the document's head, or no tags if the page has no preloads.
-    Mono<HeadFragment> html(PageAddress address, @Nullable Jwt member) {
+    Mono<HeadFragment> html(PageAddress address, @Nullable Jwt user) {
         var paths = PATHS.get(address.page());
         if (paths == null) {
             return Mono.just(new HeadFragment("", true));
@@ -67,11 +67,11 @@ class PreloadRenderer {
         var release = RELEASE.replace("{id}", address.id());
         Set<String> missing = ConcurrentHashMap.newKeySet();
         return Flux.fromIterable(paths)
-                .flatMap(path -> read(path.replace("{id}", address.id()), member, missing))
+                .flatMap(path -> read(path.replace("{id}", address.id()), user, missing))
                 .flatMap(answer ->
                         answer.path().equals(release)
                                 ? winesOf(answer)
-                                        .flatMap(wine -> read(wine, member, missing))
+                                        .flatMap(wine -> read(wine, user, missing))
                                         .startWith(answer)
                                 : Flux.just(answer))
                 .take(CatalogueClient.TIMEOUT)
@@ -87,11 +87,11 @@ class PreloadRenderer {
     }
 
     /// @param missing the set that collects paths that could not be fetched, except forbidden ones
-    private Flux<Answer> read(String path, @Nullable Jwt member, Set<String> missing) {
-        if (cache.has(path, member)) {
+    private Flux<Answer> read(String path, @Nullable Jwt user, Set<String> missing) {
+        if (cache.has(path, user)) {
             missing.add(path);
         }
-        return cache.getRecent(path, member)
+        return cache.getRecent(path, user)
                 .filter(ServiceClient.Response::isOk)
                 .map(answer -> new Answer(path, answer.body()))
                 .onErrorComplete()

@@ -17,7 +17,7 @@ import reactor.util.context.ContextView;
 /// Amounts are in the resource's own unit. `docs/security.md` lists all quotas.
 ///
 /// Each IP address has a share of the total, and each caller has a smaller one, because
-/// carrier-grade NAT puts many people behind one address. A caller is one member, or all anonymous
+/// carrier-grade NAT puts many people behind one address. A caller is one user, or all anonymous
 /// visitors at one address.
 ///
 /// Thread-safe. It fails fast instead of waiting for capacity.

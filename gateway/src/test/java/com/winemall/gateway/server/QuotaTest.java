@@ -16,14 +16,14 @@ class QuotaTest {
     private final Quota quota = quota(true);
 
     @Test
-    void a_member_has_one_share_at_all_addresses() {
+    void a_user_has_one_share_at_all_addresses() {
         quota.take(client("ann", CARRIER), 2);
 
         assertRefused(client("ann", "198.51.100.1"), true);
     }
 
     @Test
-    void visitors_leave_room_for_the_members_at_their_address_until_its_share_is_used_up() {
+    void visitors_leave_room_for_the_users_at_their_address_until_its_share_is_used_up() {
         quota.take(client(null, CARRIER), 2);
         assertRefused(client(null, CARRIER), true);
 
@@ -85,7 +85,7 @@ class QuotaTest {
                 .create("tiny", 4, 3, 2);
     }
 
-    private static Client client(@Nullable String member, String address) {
-        return new Client(member, InetAddress.ofLiteral(address));
+    private static Client client(@Nullable String user, String address) {
+        return new Client(user, InetAddress.ofLiteral(address));
     }
 }

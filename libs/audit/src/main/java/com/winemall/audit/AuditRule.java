@@ -10,7 +10,7 @@ import static com.winemall.audit.RepairKind.SETTLE_ORDER;
 import static com.winemall.audit.SubjectKind.ANNOUNCEMENT;
 import static com.winemall.audit.SubjectKind.CAMPAIGN;
 import static com.winemall.audit.SubjectKind.MAIL;
-import static com.winemall.audit.SubjectKind.MEMBER;
+import static com.winemall.audit.SubjectKind.USER;
 import static com.winemall.audit.SubjectKind.ORDER;
 import static com.winemall.audit.SubjectKind.REPLENISHMENT;
 import static com.winemall.audit.SubjectKind.SALE;
@@ -112,9 +112,9 @@ public enum AuditRule {
     SALE_HAS_ITS_UNITS(SALE, NO_HOLD, 0, REPEAT_ALLOTMENT),
 
     // What a service knows only from events, compared by order-orchestrator.
-    MEMBER_IS_COPIED(MEMBER, NO_HOLD, 10, RESYNC),
-    ADDRESS_HAS_MEMBER(MEMBER, NO_HOLD, 10, RESYNC),
-    DELETION_IS_COPIED(MEMBER, NO_HOLD, 10, RESYNC),
+    USER_IS_COPIED(USER, NO_HOLD, 10, RESYNC),
+    ADDRESS_HAS_USER(USER, NO_HOLD, 10, RESYNC),
+    DELETION_IS_COPIED(USER, NO_HOLD, 10, RESYNC),
     PROGRESS_HAS_MAIL(ORDER, NO_HOLD, 10, RESYNC),
     SHARE_HAS_OFFER(SALE, NO_HOLD, 10, RESYNC),
     LARGE_ORDER_MAKES_VIP(ORDER, NO_HOLD, 10, RESYNC),

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 ///   may be retried
 public record Resync(String name, Consumer<Gap> action) {
 
-    /// @param id the ID of the order, member, wine or sale
+    /// @param id the ID of the order, user, wine or sale
     /// @param missing the `items` of one service's [AuditFacts] that those of the other one lack
     /// @param sourceVersion the version in the service that has the items; 0 if its facts are
     ///   unversioned

@@ -6,7 +6,7 @@ public enum SubjectKind {
     WINE,
     SALE,
     CAMPAIGN,
-    MEMBER,
+    USER,
     MAIL,
     ANNOUNCEMENT,
     REPLENISHMENT,

@@ -2,7 +2,7 @@ package com.winemall.contracts;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/// The code of a member's own coupon, or a discount code that any customer can use.
+/// The code of a user's own coupon, or a discount code that any customer can use.
 public record CouponCode(@JsonValue String value) {
 
     @Override

@@ -98,7 +98,7 @@ import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.contracts.user.LinkRequest.StaffInvited;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -168,7 +168,7 @@ final class Samples {
         samples.titles();
         samples.coupons();
         samples.concessions();
-        samples.members();
+        samples.users();
         samples.settings();
         samples.invoices();
         return samples.byGoldenFile;
@@ -1190,9 +1190,9 @@ final class Samples {
                                         "Bank", "123", "Cave", "Kim", AT)));
     }
 
-    private void members() {
-        var membership =
-                new Membership(
+    private void users() {
+        var accountState =
+                new AccountState(
                         List.of(new CustomerGroupId(id(90))),
                         true,
                         false,
@@ -1200,7 +1200,7 @@ final class Samples {
         add(
                 Topics.USER_EVENTS,
                 new CustomerRegistered(
-                        CUSTOMER, 1, "sommelier@example.com", "김소믈리에", "ko", AT, membership));
+                        CUSTOMER, 1, "sommelier@example.com", "김소믈리에", "ko", AT, accountState));
         add(
                 Topics.USER_EVENTS,
                 new CustomerChanged(
@@ -1210,7 +1210,7 @@ final class Samples {
                         "Kim Sommelier",
                         "en",
                         AT,
-                        new Membership(List.of(), false, false, null)));
+                        new AccountState(List.of(), false, false, null)));
         add(
                 Topics.USER_EVENTS,
                 "minor",
@@ -1221,7 +1221,7 @@ final class Samples {
                         "Kim Sommelier",
                         "en",
                         AT,
-                        new Membership(List.of(), false, false, null, true, null)));
+                        new AccountState(List.of(), false, false, null, true, null)));
         add(
                 Topics.USER_EVENTS,
                 "blocked",
@@ -1232,7 +1232,7 @@ final class Samples {
                         "Kim Sommelier",
                         "en",
                         AT,
-                        new Membership(List.of(), false, false, null, null, true)));
+                        new AccountState(List.of(), false, false, null, null, true)));
         add(
                 Topics.USER_EVENTS,
                 "byStaff",
@@ -1243,7 +1243,7 @@ final class Samples {
                         "Kim Sommelier",
                         "en",
                         AT,
-                        new Membership(List.of(), false, false, null),
+                        new AccountState(List.of(), false, false, null),
                         true));
         add(Topics.USER_EVENTS, new CustomerBecameVip(CUSTOMER, 3, ORDER, AT));
         add(Topics.USER_EVENTS, new CustomerLeft(CUSTOMER, 4, AT));

@@ -235,7 +235,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             receives("order-orchestrator", "Continues the saga.", SagaReply.class)),
                     on(
                             Topics.USER_EVENTS,
-                            "Member events.",
+                            "User events.",
                             sends("user-service", "Sends the events.", UserEvent.class),
                             receives(
                                     "notification-service",

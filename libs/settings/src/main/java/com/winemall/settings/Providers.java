@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /// The third-party providers for payments, age verification and email. `NONE` means that one is not
-/// set up yet: the shop starts, but takes no money, identifies no member or sends no email.
+/// set up yet: the shop starts, but takes no money, identifies no user or sends no email.
 ///
 /// The choice depends on no secret, so every service that has the shop's settings makes the same
 /// one.

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A JWT denylist entry that identifies a member's revoked access tokens. user-service lists these
+/// A JWT denylist entry that identifies a user's revoked access tokens. user-service lists these
 /// at `/revocations` until the tokens have expired.
 ///
-/// A revocation is bounded in size, however often its member logs out. Once it has [#LOGINS_MAX]
+/// A revocation is bounded in size, however often its user logs out. Once it has [#LOGINS_MAX]
 /// sessions, it also includes all tokens that were issued before the earliest of them ended. Active
 /// sessions then need a token refresh.
 ///
 /// @param customerId the subject of the tokens
-/// @param firstVersion the lowest valid member version; tokens for earlier versions are revoked,
+/// @param firstVersion the lowest valid user version; tokens for earlier versions are revoked,
 ///   for example after a password change, role removal or account deletion
 /// @param logins the most recently ended sessions, latest first
 public record Revocation(String customerId, long firstVersion, List<EndedLogin> logins) {
 
-    /// The claim of an access token that has the member's version. A token without it has version
+    /// The claim of an access token that has the user's version. A token without it has version
     /// 0.
     public static final String VERSION_CLAIM = "ver";
 
@@ -41,7 +41,7 @@ public record Revocation(String customerId, long firstVersion, List<EndedLogin> 
 
     /// Returns a revocation that includes the tokens of both.
     ///
-    /// @param other another revocation for the same member
+    /// @param other another revocation for the same user
     public Revocation and(Revocation other) {
         return new Revocation(
                 customerId,
@@ -49,7 +49,7 @@ public record Revocation(String customerId, long firstVersion, List<EndedLogin> 
                 Stream.concat(logins.stream(), other.logins.stream()).toList());
     }
 
-    /// @param claims the claims of one of this member's tokens
+    /// @param claims the claims of one of this user's tokens
     public boolean includes(Map<String, Object> claims) {
         return number(claims, VERSION_CLAIM) < firstVersion
                 || logins.stream().anyMatch(login -> login.id().equals(claims.get(LOGIN_CLAIM)))

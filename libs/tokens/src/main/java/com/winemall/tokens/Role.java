@@ -1,9 +1,9 @@
 package com.winemall.tokens;
 
-/// The role of a member or an API key (RBAC). Access tokens list roles by these names in the claim
+/// The role of a user or an API key (RBAC). Access tokens list roles by these names in the claim
 /// `roles`.
 public enum Role {
-    /// Every member has it, including staff. API keys never have it.
+    /// Every user has it, including staff. API keys never have it.
     CUSTOMER,
     /// Stock, packing, pick-up and shipment.
     CELLAR,

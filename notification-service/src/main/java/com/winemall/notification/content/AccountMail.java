@@ -3,13 +3,13 @@ package com.winemall.notification.content;
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
 
-/// Mails about a member's account, and about their consent to marketing.
+/// Mails about a user's account, and about their consent to marketing.
 public sealed interface AccountMail extends MailContent {
 
     /// @param token the token of the link that confirms the address
     record EmailConfirmation(String token) implements AccountMail, WithLink {}
 
-    /// Goes to the old address when a member asks to change it.
+    /// Goes to the old address when a user asks to change it.
     ///
     /// @param hint a hint at the new address
     record EmailChange(String hint) implements AccountMail {
@@ -27,7 +27,7 @@ public sealed interface AccountMail extends MailContent {
     /// @param token the token of the link that logs a guest in
     record LoginLink(String token) implements AccountMail, WithLink {}
 
-    /// Warns the member, in case a stranger has added the passkey.
+    /// Warns the user, in case a stranger has added the passkey.
     record PasskeyAdded(Instant addedAt) implements AccountMail {}
 
     /// Confirms that an administrator has erased the account.

@@ -4,11 +4,11 @@ import com.winemall.audit.AuditFacts;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// The read model of customers, which the audit of the whole shop compares with the members.
+/// The read model of customers, which the audit of the whole shop compares with the users.
 @Configuration(proxyBeanMethods = false)
 class CustomerAudit {
 
-    /// `PROFILE` has a hash that `MemberAudit` of user-service computes in the same way.
+    /// `PROFILE` has a hash that `UserAudit` of user-service computes in the same way.
     @Bean
     AuditFacts customerProfiles() {
         return new AuditFacts(

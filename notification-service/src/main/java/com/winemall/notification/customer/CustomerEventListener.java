@@ -4,7 +4,7 @@ import static java.util.Comparator.comparingLong;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.mail.Addressee;
@@ -113,9 +113,9 @@ class CustomerEventListener extends BatchListener<UserEvent> {
                                     new AccountMail.BecameVip(orderId)));
 
             case UserEvent.CustomerRegistered it ->
-                    confirmation(it.customerId(), it.membership(), it.at());
+                    confirmation(it.customerId(), it.accountState(), it.at());
             case UserEvent.CustomerChanged it ->
-                    confirmation(it.customerId(), it.membership(), it.at());
+                    confirmation(it.customerId(), it.accountState(), it.at());
             case UserEvent.CustomerLeft it -> erasureConfirmation(it);
         };
     }
@@ -141,8 +141,8 @@ class CustomerEventListener extends BatchListener<UserEvent> {
 
     /// Every later event about the customer repeats their decision. The cause makes sure that it is
     /// confirmed once, and an old decision is left out because its mail may have been deleted.
-    private Stream<Mail> confirmation(CustomerId id, Membership membership, Instant eventAt) {
-        var decision = membership.marketing();
+    private Stream<Mail> confirmation(CustomerId id, AccountState accountState, Instant eventAt) {
+        var decision = accountState.marketing();
         if (decision == null
                 || decision.imported()
                 || !retention.keepsMailsOf(decision.at())

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `customer`, which is this service's read model of the members.
+/// The table `customer`, which is this service's read model of the users.
 @Repository
 class CustomerRepository {
 
@@ -84,10 +84,10 @@ class CustomerRepository {
                 .param("groups", texts(customers, CustomerRepository::groupsAsArray))
                 .param(
                         "unclaimed",
-                        booleans(customers, customer -> customer.membership().unclaimed()))
+                        booleans(customers, customer -> customer.accountState().unclaimed()))
                 .param(
                         "unconfirmed",
-                        booleans(customers, customer -> customer.membership().unconfirmed()))
+                        booleans(customers, customer -> customer.accountState().unconfirmed()))
                 .param("consents", ofConsent(customers, MarketingDecision::at))
                 .param("refusals", booleans(customers, StoredCustomer::refusesMarketing))
                 .param("minors", booleans(customers, StoredCustomer::isMinor))
@@ -103,7 +103,7 @@ class CustomerRepository {
     }
 
     private static String groupsAsArray(StoredCustomer customer) {
-        return customer.membership().groups().stream()
+        return customer.accountState().groups().stream()
                 .map(CustomerGroupId::toString)
                 .collect(Collectors.joining(",", "{", "}"));
     }

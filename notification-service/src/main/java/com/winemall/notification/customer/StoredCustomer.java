@@ -2,7 +2,7 @@ package com.winemall.notification.customer;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.MarketingDecision;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
@@ -19,9 +19,9 @@ record StoredCustomer(
         @Nullable String email,
         @Nullable String name,
         @Nullable String locale,
-        Membership membership) {
+        AccountState accountState) {
 
-    private static final Membership NONE = new Membership(List.of(), false, false, null);
+    private static final AccountState NONE = new AccountState(List.of(), false, false, null);
 
     /// Returns nothing for the event about a new VIP, which has no address. Storing that event's
     /// version would make an older event with a new address look outdated.
@@ -34,8 +34,8 @@ record StoredCustomer(
                             var name,
                             var locale,
                             _,
-                            var membership) ->
-                    Stream.of(new StoredCustomer(id, version, email, name, locale, membership));
+                            var accountState) ->
+                    Stream.of(new StoredCustomer(id, version, email, name, locale, accountState));
             case CustomerChanged(
                             var id,
                             var version,
@@ -43,9 +43,9 @@ record StoredCustomer(
                             var name,
                             var locale,
                             _,
-                            var membership,
+                            var accountState,
                             _) ->
-                    Stream.of(new StoredCustomer(id, version, email, name, locale, membership));
+                    Stream.of(new StoredCustomer(id, version, email, name, locale, accountState));
             case UserEvent.CustomerLeft(var id, var version, _, _, _) ->
                     Stream.of(tombstone(id, version));
             case UserEvent.CustomerBecameVip _ -> Stream.empty();
@@ -58,16 +58,16 @@ record StoredCustomer(
 
     /// Returns the customer's consent to marketing, or null if they do not consent.
     @Nullable MarketingDecision consent() {
-        var decision = membership.marketing();
+        var decision = accountState.marketing();
         return decision != null && decision.agreed() ? decision : null;
     }
 
     boolean refusesMarketing() {
-        return membership.marketing() != null && consent() == null;
+        return accountState.marketing() != null && consent() == null;
     }
 
     boolean isMinor() {
-        return Boolean.TRUE.equals(membership.minor());
+        return Boolean.TRUE.equals(accountState.minor());
     }
 
     private static StoredCustomer tombstone(CustomerId id, long version) {

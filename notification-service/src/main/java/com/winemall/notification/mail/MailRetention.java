@@ -51,7 +51,7 @@ public class MailRetention implements RetentionPolicyProvider {
     }
 
     /// Deletes everything that contains the addresses of customers who have left: mails that were
-    /// sent to a plain address instead of a member, error texts from the provider, delivery
+    /// sent to a plain address instead of a user, error texts from the provider, delivery
     /// addresses, the texts of sent emails, and suppressions.
     public void forgetAddresses(Collection<CustomerId> customers) {
         if (customers.isEmpty()) {

@@ -14,7 +14,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.notification.NotificationTest;
@@ -260,10 +260,10 @@ class InvoiceMailsIT {
     }
 
     private void saveCustomer(long version, boolean isUnconfirmed) {
-        var membership = new Membership(List.of(), false, isUnconfirmed, null);
+        var accountState = new AccountState(List.of(), false, isUnconfirmed, null);
         USERS.send(
                 new CustomerChanged(
-                        customer, version, address, "Jane", "en", TestClock.now(), membership));
+                        customer, version, address, "Jane", "en", TestClock.now(), accountState));
         awaitCustomer(version);
     }
 

@@ -175,7 +175,7 @@ class MailRetentionIT {
     }
 
     @Test
-    void members_see_the_mails_to_them_and_to_their_address() {
+    void users_see_the_mails_to_them_and_to_their_address() {
         var customer = database.customer("ko");
         var other = database.customer("ko");
         database.write(

@@ -40,7 +40,7 @@ import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.user.MarketingDecision;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
@@ -82,7 +82,7 @@ import org.springframework.transaction.support.TransactionOperations;
 @NotificationTest
 class RestockServiceIT {
 
-    private static final Membership CONFIRMED = new Membership(List.of(), false, false, null);
+    private static final AccountState CONFIRMED = new AccountState(List.of(), false, false, null);
 
     private static final String LINK = SHOP_URL + "/api/restock-subscriptions/unsubscribe?token=";
 
@@ -202,7 +202,7 @@ class RestockServiceIT {
                         "Jane",
                         "en",
                         TestClock.now(),
-                        new Membership(List.of(), false, false, null, true, null)));
+                        new AccountState(List.of(), false, false, null, true, null)));
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         awaitMails(jane, "OUT_OF_STOCK", 1);
 
@@ -225,7 +225,7 @@ class RestockServiceIT {
                         "Jane",
                         "en",
                         TestClock.now(),
-                        new Membership(List.of(), false, false, refusal)));
+                        new AccountState(List.of(), false, false, refusal)));
         awaitMails(jane, "CONSENT_WITHDRAWN", 1);
         var other = newProduct();
 
@@ -499,7 +499,7 @@ class RestockServiceIT {
     }
 
     @Test
-    void a_member_sees_which_products_they_are_subscribed_to() {
+    void a_user_sees_which_products_they_are_subscribed_to() {
         var other = new ProductId(UuidCreator.getTimeOrderedEpoch());
         put(wine);
         put(other);
@@ -511,7 +511,7 @@ class RestockServiceIT {
     }
 
     @Test
-    void only_members_subscribe_and_only_to_products() {
+    void only_users_subscribe_and_only_to_products() {
         var uri = "/api/products/" + wine + "/restock-subscription";
         for (var method : List.of(HttpMethod.GET, HttpMethod.PUT, HttpMethod.DELETE)) {
             http.method(method).uri(uri).exchange().expectStatus().isUnauthorized();

@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.mail.SomeMails;
@@ -141,7 +141,7 @@ class SecurityNoticesIT {
 
     private static CustomerId register(String locale) {
         var id = SomeMails.newCustomer();
-        var confirmed = new Membership(List.of(), false, false, null);
+        var confirmed = new AccountState(List.of(), false, false, null);
         USERS.send(
                 new CustomerRegistered(
                         id, 1, id + "@example.com", "Jane", locale, TestClock.now(), confirmed));

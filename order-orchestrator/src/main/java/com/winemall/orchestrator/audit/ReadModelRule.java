@@ -6,30 +6,30 @@ import java.util.List;
 import java.util.Set;
 
 /// Reconciles a read model with its source. A read model is built from another service's events, so
-/// a lost event leaves it permanently stale. Both services list `items` for each order, member,
+/// a lost event leaves it permanently stale. Both services list `items` for each order, user,
 /// wine or sale, and the read model must have every source item (ADR 70).
 ///
 /// @param itemsIfAbsent the items that count as present if the read model does not list the id
 record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<String> itemsIfAbsent) {
 
-    static final ReadModelRule MEMBERS =
+    static final ReadModelRule USERS =
             new ReadModelRule(
-                    AuditRule.MEMBER_IS_COPIED,
-                    new FactList(ShopService.USERS, "members"),
+                    AuditRule.USER_IS_COPIED,
+                    new FactList(ShopService.USERS, "users"),
                     new FactList(ShopService.NOTIFICATIONS, "customers"),
                     Set.of());
 
     static final ReadModelRule ADDRESSES =
             new ReadModelRule(
-                    AuditRule.ADDRESS_HAS_MEMBER,
+                    AuditRule.ADDRESS_HAS_USER,
                     new FactList(ShopService.NOTIFICATIONS, "customers-with-address"),
-                    new FactList(ShopService.USERS, "members"),
+                    new FactList(ShopService.USERS, "users"),
                     Set.of());
 
-    static final ReadModelRule FORMER_MEMBERS =
+    static final ReadModelRule FORMER_USERS =
             new ReadModelRule(
                     AuditRule.DELETION_IS_COPIED,
-                    new FactList(ShopService.USERS, "former-members"),
+                    new FactList(ShopService.USERS, "former-users"),
                     new FactList(ShopService.ORDERS, "former-customers"),
                     Set.of());
 
@@ -71,9 +71,9 @@ record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<Stri
 
     static final List<ReadModelRule> ALL =
             List.of(
-                    MEMBERS,
+                    USERS,
                     ADDRESSES,
-                    FORMER_MEMBERS,
+                    FORMER_USERS,
                     MAILS,
                     OFFERS,
                     GRADES,

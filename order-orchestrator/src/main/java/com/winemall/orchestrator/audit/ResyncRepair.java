@@ -109,10 +109,10 @@ class ResyncRepair implements Repair {
                 .differences(rule, FactFilter.of(ids));
     }
 
-    /// A member whom notification-service knows as deleted has come back with a restored database.
+    /// A user whom notification-service knows as deleted has come back with a restored database.
     private static Kind kindOf(ReadModelRule rule, Difference difference) {
         var readModel = difference.readModel();
-        if (rule.equals(ReadModelRule.MEMBERS)
+        if (rule.equals(ReadModelRule.USERS)
                 && readModel != null
                 && readModel.items().contains("DELETION")) {
             return Kind.DELETE_ACCOUNT_AGAIN;
@@ -129,7 +129,7 @@ class ResyncRepair implements Repair {
                     difference.missingKinds().stream()
                             .map(it -> new Step(text(kind + "." + it), null))
                             .toList();
-            case PUBLISH_MEMBER,
+            case PUBLISH_USER,
                     PUBLISH_DELETION,
                     DELETE_ACCOUNT_AGAIN,
                     SEND_OFFERS,
@@ -146,9 +146,9 @@ class ResyncRepair implements Repair {
                         versionOf(difference.source()),
                         versionOf(difference.readModel()));
         switch (kind) {
-            case PUBLISH_MEMBER, PUBLISH_DELETION ->
-                    call(ShopService.USERS, "member", gap, request);
-            case DELETE_ACCOUNT_AGAIN -> call(ShopService.USERS, "deleted-member", gap, request);
+            case PUBLISH_USER, PUBLISH_DELETION ->
+                    call(ShopService.USERS, "user", gap, request);
+            case DELETE_ACCOUNT_AGAIN -> call(ShopService.USERS, "deleted-user", gap, request);
             case CORRECT_GRADE -> call(ShopService.USERS, "grade", gap, request);
             case CORRECT_SHIPMENT -> call(ShopService.PRODUCTS, "shipment", gap, request);
             case CORRECT_PACK_SIZE -> call(ShopService.ORDERS, "pack-size", gap, request);
@@ -182,8 +182,8 @@ class ResyncRepair implements Repair {
     /// The names are those of the repairs in the API, and the keys of their texts.
     @SuppressWarnings("ImmutableEnumChecker") // The lists and the rules cannot be changed.
     private enum Kind {
-        PUBLISH_MEMBER(ReadModelRule.MEMBERS),
-        PUBLISH_DELETION(ReadModelRule.ADDRESSES, ReadModelRule.FORMER_MEMBERS),
+        PUBLISH_USER(ReadModelRule.USERS),
+        PUBLISH_DELETION(ReadModelRule.ADDRESSES, ReadModelRule.FORMER_USERS),
         DELETE_ACCOUNT_AGAIN,
         WRITE_MISSING_MAILS(ReadModelRule.MAILS),
         SEND_OFFERS(ReadModelRule.OFFERS),

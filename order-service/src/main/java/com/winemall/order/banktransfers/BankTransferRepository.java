@@ -231,11 +231,11 @@ class BankTransferRepository implements RetentionPolicyProvider {
                         ? null
                         : new Match(
                                 new OrderId(order), MatchedBy.valueOf(row.getString("matched_by"))),
-                member(row, "customer_id"),
+                user(row, "customer_id"),
                 new Upload(
                         row.getString("uploaded_by"),
                         instant(row, "uploaded_at"),
-                        member(row, "only_uploader")),
+                        user(row, "only_uploader")),
                 decidedBy == null
                         ? null
                         : new Decision(
@@ -248,7 +248,7 @@ class BankTransferRepository implements RetentionPolicyProvider {
                 firstPart == null ? null : new Part(firstPart, row.getLong("whole_amount")));
     }
 
-    private static @Nullable CustomerId member(ResultSet row, String column) throws SQLException {
+    private static @Nullable CustomerId user(ResultSet row, String column) throws SQLException {
         return Optional.ofNullable(row.getObject(column, UUID.class))
                 .map(CustomerId::new)
                 .orElse(null);

@@ -7,7 +7,7 @@ import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
 import com.winemall.order.orders.OrderListRepository;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.starter.web.Caller;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,12 +28,12 @@ class OrderMatcher {
 
     private final OrderRepository orders;
     private final OrderListRepository list;
-    private final MemberClient members;
+    private final UserClient users;
 
-    OrderMatcher(OrderRepository orders, OrderListRepository list, MemberClient members) {
+    OrderMatcher(OrderRepository orders, OrderListRepository list, UserClient users) {
         this.orders = orders;
         this.list = list;
-        this.members = members;
+        this.users = users;
     }
 
     /// Returns what each line names, in the order of the lines.
@@ -94,7 +94,7 @@ class OrderMatcher {
                                 .toList();
         Map<CustomerId, Name> names = new HashMap<>();
         var customers = awaited.stream().map(Order::customerId).collect(Collectors.toSet());
-        members.withIds(customers, Caller.currentAuthorization())
+        users.withIds(customers, Caller.currentAuthorization())
                 .forEach(it -> names.put(it.id(), Name.of(it.name())));
         return new Proposals(new ArrayList<>(awaited), names);
     }

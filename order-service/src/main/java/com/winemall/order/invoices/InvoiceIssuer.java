@@ -10,7 +10,7 @@ import com.winemall.order.invoices.document.InvoiceRenderer;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.PaymentMode;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.order.shop.ShippingStop;
 import com.winemall.settings.Invoicing;
 import com.winemall.settings.Messages;
@@ -47,7 +47,7 @@ class InvoiceIssuer {
     private final InvoiceRepository invoices;
     private final InvoiceNumberRepository numbers;
     private final OrderRepository orders;
-    private final MemberClient members;
+    private final UserClient users;
     private final ShippingStop stop;
     private final DataLossService dataLosses;
     private final Supplier<PaymentMode> mode;
@@ -62,7 +62,7 @@ class InvoiceIssuer {
             InvoiceRepository invoices,
             InvoiceNumberRepository numbers,
             OrderRepository orders,
-            MemberClient members,
+            UserClient users,
             ShippingStop stop,
             DataLossService dataLosses,
             Supplier<PaymentMode> mode,
@@ -75,7 +75,7 @@ class InvoiceIssuer {
         this.invoices = invoices;
         this.numbers = numbers;
         this.orders = orders;
-        this.members = members;
+        this.users = users;
         this.stop = stop;
         this.dataLosses = dataLosses;
         this.mode = mode;
@@ -106,7 +106,7 @@ class InvoiceIssuer {
         // name and the language from the first one.
         var addressee =
                 state.issued().isEmpty()
-                        ? members.addressee(orders.find(id).orElseThrow().customerId()).orElse(null)
+                        ? users.addressee(orders.find(id).orElseThrow().customerId()).orElse(null)
                         : null;
         boolean isIssued =
                 transaction.execute(status -> {
@@ -195,7 +195,7 @@ class InvoiceIssuer {
                 now);
     }
 
-    /// Without a billing address, the buyer is the recipient of the parcel, or else the member.
+    /// Without a billing address, the buyer is the recipient of the parcel, or else the user.
     private InvoicedOrder invoiced(
             Order order, InvoiceState state, @Nullable Addressee addressee, ShopSettings shop) {
         var earlier = InvoicedOrder.mainInvoice(state.issued()).map(IssuedDocument::content);

@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Enforces separation of duties between the staff who manage a release and its entrants. A member
+/// Enforces separation of duties between the staff who manage a release and its entrants. A user
 /// is one or the other, whichever came first. Staff cannot enter a ballot at all (ADR 123).
 public interface StaffDecisionRepository {
 
-    /// Records that a member is about to decide, unless the member is an entrant. A decision before
+    /// Records that a user is about to decide, unless the user is an entrant. A decision before
     /// the first entry is not recorded, because it treats all later entrants alike.
     ///
     /// An entrant of a release has a lot that is not drawn, a place on the waitlist, or an unpaid
     /// order. An entrant of a ballot has entered it before joining the staff.
     ///
     /// @param id the decision ID
-    /// @return false if the member is an entrant
-    boolean add(UUID id, SaleId offer, CustomerId member);
+    /// @return false if the user is an entrant
+    boolean add(UUID id, SaleId offer, CustomerId user);
 
     /// Forgets a decision that was refused.
     void remove(UUID id);
 
-    boolean hasDecided(SaleId release, CustomerId member);
+    boolean hasDecided(SaleId release, CustomerId user);
 
     /// Returns empty unless the order is of a sale, and its bottles can still go back to it.
     Optional<OpenOrder> openOrder(OrderId id);

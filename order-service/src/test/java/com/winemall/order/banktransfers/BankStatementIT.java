@@ -28,7 +28,7 @@ import com.winemall.order.banktransfers.ProwideStatement.Kind;
 import com.winemall.order.banktransfers.ProwideStatement.Transfer;
 import com.winemall.order.orders.MatchedTransferLookup;
 import com.winemall.order.orders.OrderRepository;
-import com.winemall.order.sales.InMemoryMemberClient;
+import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
@@ -338,11 +338,11 @@ class BankStatementIT {
 
     @Test
     void a_name_and_an_amount_are_only_a_proposal_and_namesakes_get_none(
-            @Autowired InMemoryMemberClient members) {
+            @Autowired InMemoryUserClient users) {
         var customers = List.of(shop.newCustomer(), shop.newCustomer(), shop.newCustomer());
-        members.add(customers.get(0).id(), "Jürgen Groß", true);
-        members.add(customers.get(1).id(), "Zoé Petit", true);
-        members.add(customers.get(2).id(), "Zoe Petit", true);
+        users.add(customers.get(0).id(), "Jürgen Groß", true);
+        users.add(customers.get(1).id(), "Zoé Petit", true);
+        users.add(customers.get(2).id(), "Zoe Petit", true);
         var orders = customers.stream().map(this::awaiting).toList();
 
         upload(clerk, sheet("VIR M GROSS JUERGEN;" + TOTAL, "VIR MME ZOE PETIT;" + TOTAL));
@@ -509,8 +509,8 @@ class BankStatementIT {
         var file = statement().credit(paying(order)).credit(withText("Lee", 5)).inVersion("02");
         upload(clerk, sheet("Kim;" + TOTAL));
         assertThat(counts(upload(clerk, file))).isEqualTo("unmatched 1, known 1, secondTexts 1");
-        try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
-            members.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
+        try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
+            users.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
         }
 
         await().untilAsserted(() -> {

@@ -24,7 +24,7 @@ import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.PlaceOrder.Outcome;
 import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.payments.RememberingProvider;
-import com.winemall.order.sales.InMemoryMemberClient;
+import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -179,8 +179,8 @@ class OfflinePaymentIT {
 
     @Test
     void a_part_of_a_transfer_is_a_task_once_its_order_has_ended(
-            @Autowired InMemoryMemberClient members) {
-        members.add(shop.customer.id(), "Kim", true);
+            @Autowired InMemoryUserClient users) {
+        users.add(shop.customer.id(), "Kim", true);
         var order = shop.paymentRequested();
         choose(order, "TRANSFER", shop.newCustomer()).expect(404);
         chosen(order, "TRANSFER", shop.newStaff("SUPPORT"));
@@ -202,11 +202,11 @@ class OfflinePaymentIT {
 
     @Test
     void no_call_holds_bottles_for_longer_until_the_address_is_confirmed(
-            @Autowired InMemoryMemberClient members) {
+            @Autowired InMemoryUserClient users) {
         var order = shop.paymentRequested();
         var dueAt = shop.get(order).time("paymentDueAt");
         var unconfirmed = shop.customer.withToken(TestTokens.unconfirmed(shop.customer.id()));
-        members.add(unconfirmed.id(), "Kim", false);
+        users.add(unconfirmed.id(), "Kim", false);
         var later = "{\"until\":\"%s\"}".formatted(dueAt.plusSeconds(3_600));
 
         choose(order, "AT_PICKUP", unconfirmed).assertProblem(403, "EMAIL_NOT_CONFIRMED");

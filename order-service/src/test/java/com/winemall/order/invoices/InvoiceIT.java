@@ -20,7 +20,7 @@ import com.winemall.order.orders.changes.ChangeNumberRepository;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.RememberingProvider;
-import com.winemall.order.sales.InMemoryMemberClient;
+import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.ShippingStop;
 import com.winemall.starter.jobs.HousekeepingJob;
@@ -62,7 +62,7 @@ class InvoiceIT {
     private final String prefix = "P" + PREFIXES.incrementAndGet() + "-";
     private final JdbcClient jdbc;
     private final SettingsReadModel settings;
-    private final InMemoryMemberClient members;
+    private final InMemoryUserClient users;
     private final ChangeNumberRepository changes;
     private final InvoiceTaskRepository tasks;
     private final InvoiceIssuer issuer;
@@ -73,7 +73,7 @@ class InvoiceIT {
     InvoiceIT(
             JdbcClient jdbc,
             SettingsReadModel settings,
-            InMemoryMemberClient members,
+            InMemoryUserClient users,
             ChangeNumberRepository changes,
             InvoiceTaskRepository tasks,
             InvoiceIssuer issuer,
@@ -82,19 +82,19 @@ class InvoiceIT {
             @LocalServerPort int port) {
         this.jdbc = jdbc;
         this.settings = settings;
-        this.members = members;
+        this.users = users;
         this.changes = changes;
         this.tasks = tasks;
         this.issuer = issuer;
         this.job = job;
         this.transaction = transaction;
         this.shop = new Shop(port);
-        members.add(shop.customer.id(), "Jane Roe", true);
+        users.add(shop.customer.id(), "Jane Roe", true);
     }
 
     @AfterEach
     void forget_that_invoices_were_on(@Autowired TrialSwitch trial, @Autowired DataLossGate gate) {
-        members.setAway(false);
+        users.setAway(false);
         trial.turn(false);
         jdbc.sql("delete from database_rewind").update();
         jdbc.sql("delete from settings_change").update();
@@ -255,7 +255,7 @@ class InvoiceIT {
     @Test
     void a_failure_stops_no_parcel_is_shown_and_leaves_no_gap() {
         turn(true);
-        members.setAway(true);
+        users.setAway(true);
         var order = shop.delivered();
 
         awaitAsTimePasses().until(() -> status().values("orderId").contains(order.toString()));
@@ -266,7 +266,7 @@ class InvoiceIT {
         // The next attempt fails after it has taken its number.
         jdbc.sql("alter table invoice add constraint planted check (false) not valid").update();
         try {
-            members.setAway(false);
+            users.setAway(false);
             awaitAsTimePasses()
                     .atMost(FIRST_RENDERING)
                     .until(() -> status().content().contains("planted"));
@@ -443,8 +443,8 @@ class InvoiceIT {
         tidy(retention, tooLate);
         shop.admin.get(pdf).expect(200);
 
-        try (var users = TestTopic.open(Topics.USER_EVENTS)) {
-            users.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
+        try (var userEvents = TestTopic.open(Topics.USER_EVENTS)) {
+            userEvents.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
         }
         await().until(() -> {
             tidy(retention, Duration.ofDays(365 * 10));

@@ -15,7 +15,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.sales.InMemoryMemberClient;
+import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
@@ -75,16 +75,16 @@ class UnpaidOrdersIT {
 
     @Test
     void staff_exceed_the_limit_and_the_merchant_raises_it_for_one_customer(
-            @Autowired InMemoryMemberClient members) {
-        var member = members.add("Kim", true);
-        var kim = shop.as(member.id());
-        var limit = "/api/customers/" + member.id() + "/unpaid-limit";
+            @Autowired InMemoryUserClient users) {
+        var user = users.add("Kim", true);
+        var kim = shop.as(user.id());
+        var limit = "/api/customers/" + user.id() + "/unpaid-limit";
         var support = shop.newStaff("SUPPORT");
         kim.order(ALMAVIVA, 999).expect(202);
         kim.order(ALMAVIVA, 100).assertProblem(409, "UNPAID_LIMIT_REACHED");
 
         support.post(
-                        "/api/customers/" + member.id() + "/orders",
+                        "/api/customers/" + user.id() + "/orders",
                         Shop.linesOf(new OrderLine(ALMAVIVA, 100)))
                 .expect(202);
 

@@ -34,7 +34,7 @@ import com.winemall.order.Shop;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.RememberingProvider;
-import com.winemall.order.shop.MemberClient.Member;
+import com.winemall.order.shop.UserClient.User;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -70,31 +70,31 @@ class AllocationIT {
 
     private static final long PRICE = 29_000;
 
-    private final InMemoryMemberClient members;
+    private final InMemoryUserClient users;
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
     @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
     private final Warehouse warehouse;
     private final Client admin;
-    private final Member kim;
-    private final Member lee;
-    private final Member park;
+    private final User kim;
+    private final User lee;
+    private final User park;
 
     /// The one that was planned last.
     private SaleId id;
 
-    AllocationIT(@LocalServerPort int port, InMemoryMemberClient members, JdbcClient jdbc) {
-        this.members = members;
+    AllocationIT(@LocalServerPort int port, InMemoryUserClient users, JdbcClient jdbc) {
+        this.users = users;
         this.jdbc = jdbc;
         shop = new Shop(port);
         admin = shop.admin;
         merchant = new Merchant(admin, jdbc);
         warehouse = merchant.warehouse;
         warehouse.has(merchant.wine, 100);
-        kim = members.add("Kim", true);
-        lee = members.add("Lee", true);
-        park = members.add("Park", true);
+        kim = users.add("Kim", true);
+        lee = users.add("Lee", true);
+        park = users.add("Park", true);
     }
 
     @AfterEach
@@ -359,7 +359,7 @@ class AllocationIT {
         warehouse.has(merchant.wine, 5_000);
         plan(5_000, "");
         var crowd =
-                IntStream.range(0, 5_000).mapToObj(i -> members.add("Guest " + i, true)).toList();
+                IntStream.range(0, 5_000).mapToObj(i -> users.add("Guest " + i, true)).toList();
         csv(
                         "PUT",
                         "",
@@ -460,7 +460,7 @@ class AllocationIT {
         plan(5, "");
         list(kim, 3);
         take(kim, 2, "first");
-        var unconfirmed = members.add("Choi", false);
+        var unconfirmed = users.add("Choi", false);
         var file =
                 "Name;Email;Bottles\nKim;%s;2\nX;nobody@example.com;1\nChoi;%s;1\nKim;%s;1\nLee;%s;many\n"
                         .formatted(
@@ -477,7 +477,7 @@ class AllocationIT {
         wrong.expect(400);
         assertThat(wrong.values("row")).containsExactly("3", "4", "5", "6");
         assertThat(preview.values("fault"))
-                .containsExactly("NO_MEMBER", "NOT_CONFIRMED", "REPEATED", "NO_QUANTITY");
+                .containsExactly("NO_USER", "NOT_CONFIRMED", "REPEATED", "NO_QUANTITY");
         assertThat(tooMany.code()).isEqualTo("OVER_ALLOCATED");
         assertThat(lessThanTaken.number("/errors/0/row")).isEqualTo(2);
         admin.put(sale("/allocations"), "[null,{}]").expect(400);
@@ -573,7 +573,7 @@ class AllocationIT {
 
     @Test
     void what_is_not_taken_goes_to_the_requests_in_the_order_of_the_list() {
-        var last = members.add("Choi", true);
+        var last = users.add("Choi", true);
         plan(1, ",\"paymentWindow\":\"PT48H\"");
         list(kim, 1, lee, 0, park, 0, last, 0);
         Stream.of(last, park, lee)
@@ -652,7 +652,7 @@ class AllocationIT {
 
     @Test
     void an_imported_customer_gets_an_offer_before_claiming_the_account() {
-        var imported = members.addUnclaimed("Choi");
+        var imported = users.addUnclaimed("Choi");
         plan(4, "");
 
         list(kim, 1, imported, 3);
@@ -667,7 +667,7 @@ class AllocationIT {
         list(kim, 1, lee, 3);
         pay(take(lee, 3, "first").expect(201).orderId(), lee, 3);
         pay(take(kim, 1, "first").expect(201).orderId(), kim, 1);
-        var directory = "/api/customers/directory?group=" + members.addGroup(park, kim, lee);
+        var directory = "/api/customers/directory?group=" + users.addGroup(park, kim, lee);
 
         assertThat(admin.get(directory + "&sort=SPENT").at("content"))
                 .extracting(
@@ -689,9 +689,9 @@ class AllocationIT {
         list(kim, 1, lee, 3);
         pay(take(lee, 3, "first").expect(201).orderId(), lee, 3);
         pay(take(kim, 1, "first").expect(201).orderId(), kim, 1);
-        var others = Stream.generate(() -> members.add("Other", true)).limit(500);
+        var others = Stream.generate(() -> users.add("Other", true)).limit(500);
         var group =
-                members.addGroup(Stream.concat(others, Stream.of(kim, lee)).toArray(Member[]::new));
+                users.addGroup(Stream.concat(others, Stream.of(kim, lee)).toArray(User[]::new));
         var directory = "/api/customers/directory?size=3&group=" + group + "&sort=";
         BiConsumer<String, List<String>> awaitNames =
                 (sort, names) ->
@@ -772,7 +772,7 @@ class AllocationIT {
     @Test
     void a_customer_who_takes_a_share_in_the_same_moment_keeps_the_allocation_or_gets_no_order() {
         for (int round = 0; round < 6; round++) {
-            var customer = members.add("Choi", true);
+            var customer = users.add("Choi", true);
             plan(5, "");
             list(customer, 3);
             var later = CompletableFuture.delayedExecutor(5L * round, TimeUnit.MILLISECONDS);
@@ -831,17 +831,17 @@ class AllocationIT {
         return ",\"leftover\":{\"to\":\"RELEASE\",\"targetReleaseId\":\"%s\"}".formatted(release);
     }
 
-    /// @param rows a member and a quantity, in turn
+    /// @param rows a user and a quantity, in turn
     private Answer list(Object... rows) {
         var body =
                 IntStream.range(0, rows.length / 2)
-                        .mapToObj(i -> share((Member) rows[2 * i], rows[2 * i + 1]))
+                        .mapToObj(i -> share((User) rows[2 * i], rows[2 * i + 1]))
                         .collect(Collectors.joining(",", "[", "]"));
         return admin.put(sale("/allocations"), body);
     }
 
-    private static String share(Member member, Object quantity) {
-        return "{\"email\":\"%s\",\"quantity\":%s}".formatted(member.email(), quantity);
+    private static String share(User user, Object quantity) {
+        return "{\"email\":\"%s\",\"quantity\":%s}".formatted(user.email(), quantity);
     }
 
     private Answer csv(String method, String path, String file) {
@@ -849,20 +849,20 @@ class AllocationIT {
                 .send(method, sale("/allocations" + path), file.getBytes(UTF_8));
     }
 
-    private Answer take(Member member, int quantity, String key) {
-        return as(member).withKey(key).post(sale("/entries"), "{\"quantity\":" + quantity + "}");
+    private Answer take(User user, int quantity, String key) {
+        return as(user).withKey(key).post(sale("/entries"), "{\"quantity\":" + quantity + "}");
     }
 
-    private Answer request(Member member, int quantity) {
-        return as(member).put(sale("/allocation-requests/me"), "{\"quantity\":" + quantity + "}");
+    private Answer request(User user, int quantity) {
+        return as(user).put(sale("/allocation-requests/me"), "{\"quantity\":" + quantity + "}");
     }
 
-    private Answer give(Member member, int quantity) {
-        return admin.post(sale("/allocations/grants"), share(member, quantity));
+    private Answer give(User user, int quantity) {
+        return admin.post(sale("/allocations/grants"), share(user, quantity));
     }
 
-    private JsonNode own(Member member) {
-        return as(member).get("/api/allocations/me").body().path(0);
+    private JsonNode own(User user) {
+        return as(user).get("/api/allocations/me").body().path(0);
     }
 
     private List<String> shares(String field) {
@@ -885,33 +885,33 @@ class AllocationIT {
         awaitAsTimePasses().untilAsserted(() -> assertThat(status()).isEqualTo(wanted));
     }
 
-    private OrderPlaced placed(Member member) {
+    private OrderPlaced placed(User user) {
         return awaitAsTimePasses()
                 .until(
                         () ->
                                 shop.saga.received(
                                         OrderPlaced.class,
-                                        it -> it.customerId().equals(member.id())),
+                                        it -> it.customerId().equals(user.id())),
                         it -> !it.isEmpty())
                 .getFirst();
     }
 
-    private void pay(OrderId order, Member member, int quantity) {
+    private void pay(OrderId order, User user, int quantity) {
         shop.saga.accept(
                 order,
                 new PricedLine(merchant.wine, LocalizedText.of("Almaviva"), PRICE, quantity),
                 WINDOW);
-        as(member).awaitStatus(order, "NOTPAYED");
-        shop.pay(order, as(member));
+        as(user).awaitStatus(order, "NOTPAYED");
+        shop.pay(order, as(user));
     }
 
-    private void lapse(OrderId order, Member member) {
+    private void lapse(OrderId order, User user) {
         shop.saga.cancel(order, CancelReason.PAYMENT_TIMEOUT);
-        as(member).awaitStatus(order, "TIMEOUT");
+        as(user).awaitStatus(order, "TIMEOUT");
     }
 
-    private Client as(Member member) {
-        return shop.as(member.id());
+    private Client as(User user) {
+        return shop.as(user.id());
     }
 
     private String sale(String path) {

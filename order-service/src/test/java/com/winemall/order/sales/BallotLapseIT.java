@@ -19,7 +19,7 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
@@ -184,7 +184,7 @@ class BallotLapseIT {
     }
 
     private void changeAccount(@Nullable Boolean byStaff) {
-        var membership = new Membership(List.of(), false, false, null);
+        var accountState = new AccountState(List.of(), false, false, null);
         try (var users = TestTopic.open(Topics.USER_EVENTS)) {
             users.send(
                     new CustomerChanged(
@@ -194,7 +194,7 @@ class BallotLapseIT {
                             "Kim",
                             "en",
                             TestClock.now(),
-                            membership,
+                            accountState,
                             byStaff));
         }
         var copy =

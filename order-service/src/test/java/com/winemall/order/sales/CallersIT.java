@@ -13,7 +13,7 @@ import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.shop.MemberClient.Member;
+import com.winemall.order.shop.UserClient.User;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,22 +31,22 @@ import tools.jackson.databind.JsonNode;
 @OrderServiceTest
 class CallersIT {
 
-    private final InMemoryMemberClient members;
+    private final InMemoryUserClient users;
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
     private final Client support;
-    private final Member kim;
-    private final Member lee;
+    private final User kim;
+    private final User lee;
 
-    CallersIT(@LocalServerPort int port, InMemoryMemberClient members, JdbcClient jdbc) {
-        this.members = members;
+    CallersIT(@LocalServerPort int port, InMemoryUserClient users, JdbcClient jdbc) {
+        this.users = users;
         this.jdbc = jdbc;
         shop = new Shop(port);
         merchant = new Merchant(shop.admin, jdbc);
         support = shop.newStaff("SUPPORT");
-        kim = members.add("Kim", true);
-        lee = members.add("Lee", true);
+        kim = users.add("Kim", true);
+        lee = users.add("Lee", true);
     }
 
     @Test
@@ -76,10 +76,10 @@ class CallersIT {
 
     @Test
     void staff_cannot_order_what_the_customer_could_not_nor_accept_the_terms() {
-        var stranger = new Member(new CustomerId(UUID.randomUUID()), "", "", true, true, null);
+        var stranger = new User(new CustomerId(UUID.randomUUID()), "", "", true, true, null);
 
         assertThat(orderFor(stranger, lines(1, ""), "1").code()).isEqualTo("CUSTOMER_NOT_FOUND");
-        assertThat(orderFor(members.add("Park", false), lines(1, ""), "2").code())
+        assertThat(orderFor(users.add("Park", false), lines(1, ""), "2").code())
                 .isEqualTo("EMAIL_NOT_CONFIRMED");
         assertThat(orderFor(kim, lines(13, ",\"whenOutOfStock\":\"RESERVE\""), "3").code())
                 .isEqualTo("RESERVATION_LIMIT_REACHED");
@@ -148,7 +148,7 @@ class CallersIT {
         assertThat(first.path("orders").findValuesAsString("id")).containsExactly(order);
         assertThat(first.path("attempts")).isEmpty();
         assertThat(first.path("requested").asInt()).isEqualTo(2);
-        var absent = part(members.add("Park", true), release);
+        var absent = part(users.add("Park", true), release);
         assertThat(absent.path("attempts")).isEmpty();
         assertThat(absent.path("orders")).isEmpty();
     }
@@ -156,8 +156,8 @@ class CallersIT {
     @Test
     void a_waitlist_tells_the_place_and_who_left_it_from_who_was_not_served() {
         var release = merchant.opened(plan().quantity(1).withWaitlist());
-        var park = members.add("Park", true);
-        var choi = members.add("Choi", true);
+        var park = users.add("Park", true);
+        var choi = users.add("Choi", true);
         List.of(kim, lee, park, choi).forEach(customer -> enter(release, customer));
         assertThat(attempt(choi, release)).isEqualTo("WAITING 3");
 
@@ -208,11 +208,11 @@ class CallersIT {
         assertThat(attempt(lee, ballot)).isEqualTo("LOT_WITHDRAWN 0");
     }
 
-    private Answer enter(SaleId release, Member customer) {
+    private Answer enter(SaleId release, User customer) {
         return shop.as(customer.id()).post("/api/sales/" + release + "/entries", "{}");
     }
 
-    private JsonNode part(Member customer, SaleId sale) {
+    private JsonNode part(User customer, SaleId sale) {
         return support.get(of(customer, "/participations"))
                 .body()
                 .valueStream()
@@ -221,7 +221,7 @@ class CallersIT {
                 .orElseThrow();
     }
 
-    private String attempt(Member customer, SaleId release) {
+    private String attempt(User customer, SaleId release) {
         var attempts = part(customer, release).path("attempts");
         assertThat(attempts).hasSize(1);
         return attempts.get(0).path("result").asString()
@@ -240,11 +240,11 @@ class CallersIT {
                 .formatted(merchant.wine, bottles, more);
     }
 
-    private Answer orderFor(Member customer, String body, String key) {
+    private Answer orderFor(User customer, String body, String key) {
         return support.withKey(key).post(of(customer, "/orders"), body);
     }
 
-    private static String of(Member customer, String path) {
+    private static String of(User customer, String path) {
         return "/api/customers/" + customer.id() + path;
     }
 }

@@ -373,10 +373,10 @@ class ReleaseSaleIT {
         enter(sale, gone);
         enter(sale, next);
 
-        var members = open(Topics.USER_EVENTS);
+        var users = open(Topics.USER_EVENTS);
         var left = new CustomerLeft(gone.id(), 2, TestClock.now());
-        members.send(left);
-        members.send(left);
+        users.send(left);
+        users.send(left);
         await().untilAsserted(() -> assertThat(me(sale, next).number("position")).isEqualTo(1));
         saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
 

@@ -153,11 +153,11 @@ class StaffInSalesIT {
     @ValueSource(strings = {"CELLAR", "SUPPORT", "ACCOUNTING", "ADMIN"})
     void staff_cannot_enter_a_ballot(String role) {
         var ballot = merchant.opened(plan().ballot(false));
-        var member = shop.newStaff(role);
+        var user = shop.newStaff(role);
 
-        enter(ballot, member).assertProblem(403, CONFLICT);
+        enter(ballot, user).assertProblem(403, CONFLICT);
 
-        member.get(path(ballot) + "/entries/me").expect(404);
+        user.get(path(ballot) + "/entries/me").expect(404);
     }
 
     @Test
@@ -291,9 +291,9 @@ class StaffInSalesIT {
     }
 
     private Client hiredAfterEntering(SaleId ballot, String role) {
-        var member = shop.newStaff(role);
-        enter(ballot, shop.as(member.id())).expect(202);
-        return member;
+        var user = shop.newStaff(role);
+        enter(ballot, shop.as(user.id())).expect(202);
+        return user;
     }
 
     private void advance(SaleId ballot, String term, String stage) {

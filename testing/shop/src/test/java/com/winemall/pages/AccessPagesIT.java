@@ -74,11 +74,11 @@ class AccessPagesIT extends ConsoleTest {
     }
 
     @Test
-    void a_member_ends_the_login_on_a_lost_phone() {
-        var member = logIn().login();
+    void a_user_ends_the_login_on_a_lost_phone() {
+        var user = logIn().login();
         var iPhone =
                 "Mozilla/5.0 (iPhone; CPU iPhone OS 18_0 like Mac OS X) Version/18.0 Safari/604.1";
-        var credentials = Map.of("email", member.email(), "password", member.password());
+        var credentials = Map.of("email", user.email(), "password", user.password());
         var phone =
                 shop.gateway()
                         .post("/api/auth/login", null, credentials, Map.of("User-Agent", iPhone))
@@ -89,14 +89,14 @@ class AccessPagesIT extends ConsoleTest {
         shop.gateway().get("/api/orders", phone).expect(200);
         open("/account");
 
-        assertThat(page.locator("summary").getByText(member.email())).isVisible();
+        assertThat(page.locator("summary").getByText(user.email())).isVisible();
         page.getByText("Active sessions").click();
         page.getByLabel("Safari, iPhone").check();
-        page.locator("details[open]").getByLabel("Current password").fill(member.password());
+        page.locator("details[open]").getByLabel("Current password").fill(user.password());
         button("End session").click();
 
         assertThat(page.getByLabel("Safari, iPhone")).hasCount(0);
         assertThat(shop.gateway().get("/api/orders", phone).status()).isEqualTo(401);
-        member.get("/api/orders").expect(200);
+        user.get("/api/orders").expect(200);
     }
 }

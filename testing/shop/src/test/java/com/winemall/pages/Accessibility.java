@@ -125,7 +125,7 @@ final class Accessibility {
 
     private Accessibility() {}
 
-    /// @param page a logged-in member's page
+    /// @param page a logged-in user's page
     static Map<String, Object> faults(
             Page page, String address, List<String> paths, String language, ColorScheme scheme) {
         // Without motion: text that still fades in has too little contrast.

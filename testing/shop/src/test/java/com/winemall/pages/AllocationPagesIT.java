@@ -157,7 +157,7 @@ class AllocationPagesIT extends ShoppingTest {
                 .containsExactlyInAnyOrder(kim + " 3", lee + " 2", park + " 1");
     }
 
-    /// The shop gets the whole list, but only the browser takes its addresses for those of members:
+    /// The shop gets the whole list, but only the browser takes its addresses for those of users:
     /// 5,000 accounts and their mails would slow down all other tests.
     @Test
     void the_longest_list_is_saved() {

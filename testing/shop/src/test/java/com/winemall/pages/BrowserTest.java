@@ -87,8 +87,8 @@ abstract class BrowserTest {
         page.unroute(empty);
         page.evaluate(
                 """
-                member => {
-                  localStorage.setItem("member", member);
+                user => {
+                  localStorage.setItem("user", user);
                   localStorage.setItem("language", localStorage.getItem("language") ?? "en");
                 }
                 """,
@@ -123,19 +123,19 @@ abstract class BrowserTest {
     ///
     /// @param role the role: `CELLAR`, `SUPPORT` or `ADMIN`
     Login newStaff(String role) {
-        var member = shop.newShopper();
-        var path = "/api/staff/" + member.id();
+        var user = shop.newShopper();
+        var path = "/api/staff/" + user.id();
         merchant.afterTest(() -> merchant.login().delete(path).expect(204, 404));
-        return giveRole(member.login(), role);
+        return giveRole(user.login(), role);
     }
 
-    /// Invites a member to a role, and returns a login that has it.
-    Login giveRole(Login member, String role) {
-        merchant.post("/api/staff", Map.of("email", member.email(), "role", role));
-        var token = shop.awaitToken(member.email(), "/staff-invitation");
-        member.post("/api/staff/acceptances", Map.of("token", token)).expect(204);
+    /// Invites a user to a role, and returns a login that has it.
+    Login giveRole(Login user, String role) {
+        merchant.post("/api/staff", Map.of("email", user.email(), "role", role));
+        var token = shop.awaitToken(user.email(), "/staff-invitation");
+        user.post("/api/staff/acceptances", Map.of("token", token)).expect(204);
         // Only a token that is issued from now on has the role.
-        return shop.shopper(member.email(), member.password()).login();
+        return shop.shopper(user.email(), user.password()).login();
     }
 
     /// Goes from a wine's page to the checkout.

@@ -122,7 +122,7 @@ class CacheInFrontIT {
     }
 
     @Test
-    void nothing_that_is_for_a_member_is_stored() throws Exception {
+    void nothing_that_is_for_a_user_is_stored() throws Exception {
         var cookie = "access=" + shop.newShopper().login().token();
 
         for (var path : List.of(release, "/coupons", "/orders/1", "/console", "/api/users/me")) {

@@ -490,7 +490,7 @@ class CheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_visitor_learns_nothing_that_is_for_members() {
+    void a_visitor_learns_nothing_that_is_for_users() {
         merchant.offerAllPaymentMethods();
         var order = unpaidOrder(shop.newShopper());
         var gateway = shop.gateway();

@@ -10,22 +10,22 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Members who have not confirmed their address or cannot log in, in a browser.
+/// Users who have not confirmed their address or cannot log in, in a browser.
 @Tag("slow")
 class ConfirmEmailIT extends ShoppingTest {
 
     @Test
-    void a_member_who_confirms_the_address_on_another_device_can_continue() {
+    void a_user_who_confirms_the_address_on_another_device_can_continue() {
         merchant.startCampaign(10, 50_000, Map.of());
-        var member = signUp(shop);
-        logInWithForm(member);
+        var user = signUp(shop);
+        logInWithForm(user);
         open("/coupons");
 
         button("Claim coupon").click();
         button("Resend link").click();
         assertThat(page.getByText("The link is on its way.")).isVisible();
-        eventually().until(() -> shop.mailbox().to(member.email()).size() == 2);
-        shop.confirmAddress(member.email());
+        eventually().until(() -> shop.mailbox().to(user.email()).size() == 2);
+        shop.confirmAddress(user.email());
         button("Claim coupon").click();
 
         assertThat(button("Return coupon")).isVisible();
@@ -35,15 +35,15 @@ class ConfirmEmailIT extends ShoppingTest {
     @Test
     void an_open_release_asks_for_the_confirmation_before_the_click() {
         var release = merchant.openSale(merchant.addWine(3), 3, Map.of());
-        var member = signUp(shop);
-        logInWithForm(member);
+        var user = signUp(shop);
+        logInWithForm(user);
         var notice = page.getByText("Confirm your email address now to take part");
 
         open("/sales/" + release.id());
         assertThat(notice).isVisible();
         assertThat(button("Resend link")).isVisible();
 
-        shop.confirmAddress(member.email());
+        shop.confirmAddress(user.email());
         page.reload();
         assertThat(page.locator("button.huge")).isVisible();
         assertThat(notice).isHidden();
@@ -52,15 +52,15 @@ class ConfirmEmailIT extends ShoppingTest {
     @Test
     void only_a_visitor_is_offered_to_log_in_after_confirming() {
         var visitor = signUp(shop);
-        var member = signUp(shop);
+        var user = signUp(shop);
         var next = page.getByRole(AriaRole.MAIN).getByRole(AriaRole.LINK);
 
         page.navigate(shop.awaitLink(visitor.email(), "/confirm"));
         button("Confirm").click();
         assertThat(next).hasAttribute("href", "/login");
 
-        logIn(member);
-        page.navigate(shop.awaitLink(member.email(), "/confirm"));
+        logIn(user);
+        page.navigate(shop.awaitLink(user.email(), "/confirm"));
         button("Confirm").click();
         assertThat(next).hasAttribute("href", "/");
     }

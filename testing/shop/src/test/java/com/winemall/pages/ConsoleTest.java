@@ -101,12 +101,12 @@ abstract class ConsoleTest extends BrowserTest {
         logIn(shop.shopper(merchant.login().email(), merchant.login().password()).login());
     }
 
-    /// Returns the address of a member whom the test may invite. The invitation ends with the test.
+    /// Returns the address of a user whom the test may invite. The invitation ends with the test.
     String newColleague() {
-        var member = shop.newShopper();
-        var path = "/api/staff/" + member.id();
+        var user = shop.newShopper();
+        var path = "/api/staff/" + user.id();
         merchant.afterTest(() -> merchant.login().delete(path).expect(204, 404));
-        return member.login().email();
+        return user.login().email();
     }
 
     /// Returns a new customer who gets mails in English.

@@ -198,8 +198,8 @@ class CustomerPagesIT extends ConsoleTest {
                 .toList();
     }
 
-    private int statusOfLogin(Login member) {
-        var credentials = Map.of("email", member.email(), "password", member.password());
+    private int statusOfLogin(Login user) {
+        var credentials = Map.of("email", user.email(), "password", user.password());
         return shop.gateway().post("/api/auth/login", null, credentials).status();
     }
 

@@ -202,7 +202,7 @@ class PageRoutesIT {
         var cookie = "access=" + shop.newShopper().login().token();
 
         var visitors = answersIn(text(get("/sales/" + release.id(), "Accept", BROWSER)));
-        var members = answersIn(text(get("/sales/" + release.id(), "Cookie", cookie)));
+        var users = answersIn(text(get("/sales/" + release.id(), "Cookie", cookie)));
 
         assertThat(visitors.propertyNames())
                 .containsExactly(
@@ -213,7 +213,7 @@ class PageRoutesIT {
                         wine.path());
         assertThat(visitors.path(release.path()).path("name").asString())
                 .isEqualTo("</script> & more");
-        assertThat(members.propertyNames())
+        assertThat(users.propertyNames())
                 .containsAll(visitors.propertyNames())
                 .contains("/api/stores");
     }

@@ -13,21 +13,21 @@ import org.junit.jupiter.api.Test;
 class PasskeyPagesIT extends ShoppingTest {
 
     @Test
-    void a_member_takes_the_offer_signs_in_with_the_passkey_and_removes_it() {
-        var member = shop.newShopper().login();
+    void a_user_takes_the_offer_signs_in_with_the_passkey_and_removes_it() {
+        var user = shop.newShopper().login();
         // Without a choice, the pages would change to the language of the account.
         page.addInitScript("localStorage.setItem('language', 'en')");
         Chromium.addAuthenticator(page);
         open("/login?then=/orders");
         button("Use a passkey").click();
         assertThat(page.getByText("No passkey was used")).isVisible();
-        page.getByLabel("Email address").fill(member.email());
-        page.getByLabel("Password").fill(member.password());
+        page.getByLabel("Email address").fill(user.email());
+        page.getByLabel("Password").fill(user.password());
         button("Log in").click();
 
         page.getByText("Set up a passkey").click();
         page.getByLabel("Device").fill("Laptop");
-        page.locator("details[open]").getByLabel("Current password").fill(member.password());
+        page.locator("details[open]").getByLabel("Current password").fill(user.password());
         button("Create passkey").click();
         assertThat(page.getByText("Passkey: Laptop")).isVisible();
 
@@ -45,7 +45,7 @@ class PasskeyPagesIT extends ShoppingTest {
         button("Use a passkey").click();
 
         page.getByText("Passkey: Laptop").click();
-        page.locator("details[open]").getByLabel("Current password").fill(member.password());
+        page.locator("details[open]").getByLabel("Current password").fill(user.password());
         button("Remove passkey").click();
         assertThat(page.getByText("Passkey: Laptop")).isHidden();
     }

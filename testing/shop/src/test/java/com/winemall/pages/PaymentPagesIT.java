@@ -260,7 +260,7 @@ window.PortOne = {
     }
 
     @Test
-    void a_member_whose_certificate_has_no_ci_reads_what_helps() {
+    void a_user_whose_certificate_has_no_ci_reads_what_helps() {
         // The new access token after the check needs a refresh token.
         logInWithForm(shop.newShopper().login());
         serveScript(PORTONE, PORTONE_JS);

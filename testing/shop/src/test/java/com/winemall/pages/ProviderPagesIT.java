@@ -24,13 +24,13 @@ class ProviderPagesIT extends ShoppingTest {
     /// The path and the body of each call that has ended with a made-up answer.
     private final List<String> requests = new ArrayList<>();
 
-    private Login member;
+    private Login user;
     private String outcome = "UNKNOWN";
     private boolean isLinked;
 
     @BeforeEach
     void offer_kakao() {
-        member = shop.newShopper().login();
+        user = shop.newShopper().login();
         page.addInitScript("localStorage.setItem('language', 'en')");
         page.route("**/api/login-providers", route -> answer(route, PROVIDERS));
         page.route(
@@ -40,7 +40,7 @@ class ProviderPagesIT extends ShoppingTest {
                 "**/api/session/providers/kakao/code",
                 route -> {
                     if (outcome.equals("LOGGED_IN")) {
-                        renewToken(member);
+                        renewToken(user);
                     }
                     accept(
                             route,
@@ -55,7 +55,7 @@ class ProviderPagesIT extends ShoppingTest {
         page.route(
                 "**/api/session/{sign-up,link}",
                 route -> {
-                    renewToken(member);
+                    renewToken(user);
                     isLinked = true;
                     accept(route, Map.of());
                 });
@@ -89,21 +89,21 @@ class ProviderPagesIT extends ShoppingTest {
     }
 
     @Test
-    void a_member_is_asked_for_the_password_and_can_disconnect_again() {
+    void a_user_is_asked_for_the_password_and_can_disconnect_again() {
         outcome = "ADDRESS_KNOWN";
 
         visitKakao("/account", "code=c&state=s");
 
         // The page before has a password field too.
         assertThat(button("Connect and log in")).isVisible();
-        page.getByLabel("Password").fill(member.password());
+        page.getByLabel("Password").fill(user.password());
         button("Connect and log in").click();
         page.getByText("Connected to Kakao").click();
-        page.locator("details[open]").getByLabel("Current password").fill(member.password());
+        page.locator("details[open]").getByLabel("Current password").fill(user.password());
         button("Disconnect").click();
 
         assertThat(page.getByText("Connected to Kakao")).isHidden();
-        assertThat(requests.get(1)).contains("/link", member.password());
+        assertThat(requests.get(1)).contains("/link", user.password());
     }
 
     @Test

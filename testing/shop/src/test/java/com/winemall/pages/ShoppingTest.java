@@ -55,7 +55,7 @@ abstract class ShoppingTest extends BrowserTest {
         assertThat(forbidden).isEmpty();
     }
 
-    /// Returns a new member whose address is not confirmed, and whose age is not checked.
+    /// Returns a new user whose address is not confirmed, and whose age is not checked.
     static Login signUp(Shop shop) {
         var email = unique("kim") + "@example.test";
         var password = unique("a long secret");

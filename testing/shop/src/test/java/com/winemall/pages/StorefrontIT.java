@@ -746,20 +746,20 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_member_with_a_second_factor_is_asked_for_the_code() throws InvalidKeyException {
-        var member = shop.newShopper().login();
+    void a_user_with_a_second_factor_is_asked_for_the_code() throws InvalidKeyException {
+        var user = shop.newShopper().login();
         var secret =
-                member.post("/api/users/me/second-factor", Map.of("password", member.password()))
+                user.post("/api/users/me/second-factor", Map.of("password", user.password()))
                         .expect(201)
                         .body()
                         .get("secret")
                         .asString();
-        member.post(
+        user.post(
                         "/api/users/me/second-factor/confirmation",
                         Map.of("code", codeOf(secret, shop.now())))
                 .expect(200);
         open("/login");
-        fillInLogin(member);
+        fillInLogin(user);
         button("Log in").click();
 
         // Each code works once, and the shop also accepts the next one.
@@ -771,7 +771,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_member_saves_everything_that_the_shop_stores() throws IOException {
+    void a_user_saves_everything_that_the_shop_stores() throws IOException {
         var customer = logIn();
 
         customer.buy(addWine(1), 1);
@@ -823,7 +823,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_member_who_wants_to_leave_sees_what_is_still_to_come() {
+    void a_user_who_wants_to_leave_sees_what_is_still_to_come() {
         var customer = logIn();
         var paid = unpaidOrder(customer).pay();
         var unpaid = unpaidOrder(customer);

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
-/// Calls the API as one member, who logs in again when the clock has passed the access token's end.
+/// Calls the API as one user, who logs in again when the clock has passed the access token's end.
 public final class Login {
 
     /// An access token is valid for 15 minutes.

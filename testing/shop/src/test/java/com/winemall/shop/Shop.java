@@ -102,16 +102,16 @@ public final class Shop implements AutoCloseable {
     /// sign-up would hash a password.
     private List<Shopper> newShoppers(Map<String, ?> wanted) {
         return new MallClient(programs.address("user-service"))
-                        .post("/local/members", merchant.login().token(), wanted)
+                        .post("/local/users", merchant.login().token(), wanted)
                         .expect(201)
                         .list()
                         .stream()
-                        .map(member ->
+                        .map(user ->
                                 new Login(
                                         gateway,
-                                        member.get("email").asString(),
-                                        member.get("password").asString(),
-                                        member.get("accessToken").asString()))
+                                        user.get("email").asString(),
+                                        user.get("password").asString(),
+                                        user.get("accessToken").asString()))
                         .map(login -> new Shopper(this, login))
                         .toList();
     }

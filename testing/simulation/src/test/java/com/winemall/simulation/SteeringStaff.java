@@ -48,7 +48,7 @@ record SteeringStaff(
         BallotLaws laws,
         ObjIntConsumer<ProductId> onVoid) {
 
-    private static final Caller MEMBER = callerWith(Role.CUSTOMER, Role.SUPPORT);
+    private static final Caller USER = callerWith(Role.CUSTOMER, Role.SUPPORT);
     private static final Caller API_KEY = callerWith(Role.CELLAR);
 
     private static final String NAME = "support";
@@ -95,7 +95,7 @@ record SteeringStaff(
     private Following extendTheDeadline(Order order) {
         var later = orders.now().plusSeconds(random.nextInt(90));
         return orders.change(
-                MEMBER,
+                USER,
                 order.id(),
                 it -> {
                     if (it.deadlines().extendTo(later)
@@ -115,7 +115,7 @@ record SteeringStaff(
     }
 
     private Following recordOneWon(Order order) {
-        var caller = random.nextBoolean() ? MEMBER : API_KEY;
+        var caller = random.nextBoolean() ? USER : API_KEY;
         return chooseTransfer(order)
                 .and(
                         orders.change(
@@ -151,7 +151,7 @@ record SteeringStaff(
                 boolean isDismissed = random.nextInt(3) > 0;
                 return isDismissed
                         ? Following.nothing()
-                        : orders.change(MEMBER, id, it -> record(it, it.order().total()));
+                        : orders.change(USER, id, it -> record(it, it.order().total()));
             });
             network.after(Duration.ofSeconds(1), () -> decide(id));
         }
@@ -310,7 +310,7 @@ record SteeringStaff(
                 chosen -> {
                     var following =
                             orders.change(
-                                    MEMBER,
+                                    USER,
                                     before.id(),
                                     it ->
                                             call.accept(

@@ -51,7 +51,7 @@ public final class TestTokens {
         return signed(KEY, claims(id, List.of("CUSTOMER"), now.plus(LIFETIME)));
     }
 
-    /// @param locale the member's language, or null for a token without one
+    /// @param locale the user's language, or null for a token without one
     public static String customerWithLocale(CustomerId id, @Nullable String locale) {
         return customerWith(id, "locale", locale);
     }
@@ -90,12 +90,12 @@ public final class TestTokens {
         return signed(KEY, new JWTClaimsSet.Builder(claims).claim("name", "Till (API)").build());
     }
 
-    /// Of a member who has not confirmed the e-mail address.
+    /// Of a user who has not confirmed the e-mail address.
     public static String unconfirmed(CustomerId id) {
         return customerWith(id, "email_verified", false);
     }
 
-    /// Of a member whose age was checked.
+    /// Of a user whose age was checked.
     public static String adult(CustomerId id) {
         return customerWith(id, "adult", true);
     }
@@ -115,12 +115,12 @@ public final class TestTokens {
         return customerWith(id, "account_from", Date.from(from));
     }
 
-    /// Of a member who confirmed the e-mail address at this time.
+    /// Of a user who confirmed the e-mail address at this time.
     public static String confirmedAt(CustomerId id, Instant time) {
         return customerWith(id, "confirmed_at", Date.from(time));
     }
 
-    /// @param mailbox the same for members whose mails arrive in one place
+    /// @param mailbox the same for users whose mails arrive in one place
     public static String withMailbox(CustomerId id, String mailbox) {
         return customerWith(id, "mailbox", mailbox);
     }

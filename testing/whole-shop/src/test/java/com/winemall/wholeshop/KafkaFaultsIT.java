@@ -115,7 +115,7 @@ class KafkaFaultsIT {
 
         assertThat(operator.allRepairs())
                 .contains(
-                        "PUBLISH_MEMBER_FOR_ALL",
+                        "PUBLISH_USER_FOR_ALL",
                         "PUBLISH_DELETION",
                         "WRITE_MISSING_MAILS_FOR_ALL",
                         "PUBLISH_OUTCOME",
@@ -285,7 +285,7 @@ class KafkaFaultsIT {
 
     private Customer signUp() {
         var email = "leaving-" + UUID.randomUUID() + "@example.com";
-        var member =
+        var user =
                 mall.post(
                                 "/api/users",
                                 null,
@@ -293,7 +293,7 @@ class KafkaFaultsIT {
                         .expect(201)
                         .body();
         return new Customer(
-                member.get("id").asString(), email, "Leaving", mall.login(email, PASSWORD));
+                user.get("id").asString(), email, "Leaving", mall.login(email, PASSWORD));
     }
 
     private void leave(Customer customer) {

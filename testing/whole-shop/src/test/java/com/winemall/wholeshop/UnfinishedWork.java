@@ -252,14 +252,14 @@ final class UnfinishedWork {
     }
 
     Rest loginAndApiKey() {
-        var member = CustomerFactory.withLogins(1, 1, shop.admin()).getFirst();
+        var user = CustomerFactory.withLogins(1, 1, shop.admin()).getFirst();
         var till = Map.of("name", "Till", "roles", List.of("CELLAR"));
         var key = shop.post("/api/keys", till).expect(201).body().get("key").asString();
         var wine = shop.offers().wine("At the POS", 2);
         return () -> {
-            client.post("/api/auth/refresh", null, Map.of("refreshToken", member.refreshToken()))
+            client.post("/api/auth/refresh", null, Map.of("refreshToken", user.refreshToken()))
                     .expect(200);
-            client.login(member.email(), member.password());
+            client.login(user.email(), user.password());
 
             var sold = List.of(Map.of("productId", wine, "quantity", -1));
             var report = Map.of("kind", "DIFFERENCES", "reference", "receipt-1", "lines", sold);
@@ -317,19 +317,19 @@ final class UnfinishedWork {
     /// A customer adds a passkey, and waits on the page of a release that opens after the update.
     /// Until the payment, the labels are those of the previous release.
     Rest openPageWithPasskey(Page page) {
-        var member = CustomerFactory.withLogins(1, 0, shop.admin()).getFirst();
+        var user = CustomerFactory.withLogins(1, 0, shop.admin()).getFirst();
         var tomorrow = Instant.now().plus(Duration.ofDays(1));
         var wine = shop.offers().wine("Awaited", 1);
         var release = shop.offers().plannedRelease("Awaited", wine, 1, tomorrow, Map.of());
         Chromium.addAuthenticator(page);
         page.addInitScript("localStorage.setItem('language', 'en')");
         page.navigate(SHOP_URL + "/login?then=/account");
-        page.getByLabel("Email address").fill(member.email());
-        page.getByLabel("Password").fill(member.password());
+        page.getByLabel("Email address").fill(user.email());
+        page.getByLabel("Password").fill(user.password());
         click(page, "Log in");
         page.getByText("Add a passkey").click();
         page.getByLabel("Device").fill("Laptop");
-        page.locator("details[open]").getByLabel("Current password").fill(member.password());
+        page.locator("details[open]").getByLabel("Current password").fill(user.password());
         click(page, "Create passkey");
         assertThat(page.getByText("Passkey: Laptop")).isVisible();
         page.navigate(SHOP_URL + "/sales/" + release);

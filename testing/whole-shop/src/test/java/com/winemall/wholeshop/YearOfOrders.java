@@ -55,7 +55,7 @@ record YearOfOrders(String order, String customer, String release) {
         var name = "(array['Kim', 'Lee', 'Park'])[n % 3 + 1] || ' ' || n";
         copy(
                 "users",
-                "member",
+                "user_account",
                 original,
                 CUSTOMERS,
                 Map.of("email", email, "name", name, "confirmed_mailbox", email));

@@ -42,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 class YearOfOrdersIT {
 
     private static final String SHOP = "http://localhost:8080";
-    private static final Pattern MEMBER = Pattern.compile("/api/users/([0-9a-f-]{36})");
+    private static final Pattern USER = Pattern.compile("/api/users/([0-9a-f-]{36})");
     private static final Path PATHS = Path.of("../../pages/src/main/web/console/paths.json");
 
     private static final List<String> SEARCHES =
@@ -295,11 +295,11 @@ class YearOfOrdersIT {
 
     /// The tests before this one leave orders of deleted accounts, for whose names the pages ask.
     private static int statusOf(String call) {
-        var member = MEMBER.matcher(call);
+        var user = USER.matcher(call);
         try {
-            return member.matches()
+            return user.matches()
                             && !YearOfOrders.exists(
-                                    "users", "member where id = '%s'".formatted(member.group(1)))
+                                    "users", "user_account where id = '%s'".formatted(user.group(1)))
                     ? 404
                     : 200;
         } catch (SQLException e) {

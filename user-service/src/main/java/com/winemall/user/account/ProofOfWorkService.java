@@ -6,7 +6,7 @@ import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.EmailAddress;
+import com.winemall.user.users.EmailAddress;
 import com.winemall.user.secret.ServiceSecret;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;

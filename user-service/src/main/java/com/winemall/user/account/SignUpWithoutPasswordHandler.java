@@ -5,24 +5,24 @@ import com.winemall.tokens.Role;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.ConfirmEmailHandler;
-import com.winemall.user.member.MarketingChoice;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailTakenException;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.NewMember;
-import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.users.MarketingChoice;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.EmailTakenException;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.NewUser;
+import com.winemall.user.users.RegisterUsersHandler;
 import com.winemall.user.password.PasswordHasher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds a member who logs in at a provider, or a guest. The age is checked as for all others.
+/// Adds a user who logs in at a provider, or a guest. The age is checked as for all others.
 @Component
 @Transactional
 public class SignUpWithoutPasswordHandler {
 
-    private final MemberRepository members;
-    private final RegisterMembersHandler registerMembers;
+    private final UserRepository users;
+    private final RegisterUsersHandler registerUsers;
     private final ConfirmEmailHandler confirmEmail;
     private final ClaimAccountHandler claimAccount;
     private final MarketingConsentService consents;
@@ -30,15 +30,15 @@ public class SignUpWithoutPasswordHandler {
     private final ProofOfWorkService proofs;
 
     SignUpWithoutPasswordHandler(
-            MemberRepository members,
-            RegisterMembersHandler registerMembers,
+            UserRepository users,
+            RegisterUsersHandler registerUsers,
             ConfirmEmailHandler confirmEmail,
             ClaimAccountHandler claimAccount,
             MarketingConsentService consents,
             PasswordHasher passwords,
             ProofOfWorkService proofs) {
-        this.members = members;
-        this.registerMembers = registerMembers;
+        this.users = users;
+        this.registerUsers = registerUsers;
         this.confirmEmail = confirmEmail;
         this.claimAccount = claimAccount;
         this.consents = consents;
@@ -51,52 +51,52 @@ public class SignUpWithoutPasswordHandler {
     ///
     /// @param confirmed false if the address must be confirmed by email
     /// @param marketing true if the person consents; false leaves an imported consent as it is
-    /// @throws EmailTakenException if another member has the address, or has confirmed the same
+    /// @throws EmailTakenException if another user has the address, or has confirmed the same
     ///   mailbox
-    public Member handle(
+    public User handle(
             EmailAddress email,
             boolean confirmed,
             String name,
             Language language,
             boolean marketing) {
-        var member = members.findLockedByEmailKey(email.key()).orElse(null);
-        if (member == null) {
-            member = register(email, confirmed, name, language);
-        } else if (member.isUnclaimed() && confirmed) {
-            claimAccount.claim(member, name, language);
+        var user = users.findLockedByEmailKey(email.key()).orElse(null);
+        if (user == null) {
+            user = register(email, confirmed, name, language);
+        } else if (user.isUnclaimed() && confirmed) {
+            claimAccount.claim(user, name, language);
         } else {
-            throw new EmailTakenException(member);
+            throw new EmailTakenException(user);
         }
         if (marketing) {
-            consents.decide(member, true, MarketingChoice.Source.SIGN_UP);
+            consents.decide(user, true, MarketingChoice.Source.SIGN_UP);
         }
-        return member;
+        return user;
     }
 
     /// Never returns an existing account, because the caller has only typed the address.
     ///
     /// @throws EmailTakenException if any account has the address
-    public Member handle(GuestSignUp guest) {
+    public User handle(GuestSignUp guest) {
         var email = new EmailAddress(guest.email());
         proofs.require(email, guest.proof()).ifPresent(proofs::spend);
-        var member = registerMembers.addGuest(newMember(email, guest.name(), guest.locale()));
+        var user = registerUsers.addGuest(newUser(email, guest.name(), guest.locale()));
         consents.decide(
-                member, Boolean.TRUE.equals(guest.marketing()), MarketingChoice.Source.SIGN_UP);
-        confirmEmail.request(member, email);
-        return member;
+                user, Boolean.TRUE.equals(guest.marketing()), MarketingChoice.Source.SIGN_UP);
+        confirmEmail.request(user, email);
+        return user;
     }
 
-    private NewMember newMember(EmailAddress email, String name, Language language) {
-        return new NewMember(email, name, passwords.none(), language, Role.CUSTOMER, false);
+    private NewUser newUser(EmailAddress email, String name, Language language) {
+        return new NewUser(email, name, passwords.none(), language, Role.CUSTOMER, false);
     }
 
-    private Member register(EmailAddress email, boolean confirmed, String name, Language language) {
-        var member = registerMembers.handle(newMember(email, name, language));
+    private User register(EmailAddress email, boolean confirmed, String name, Language language) {
+        var user = registerUsers.handle(newUser(email, name, language));
         if (confirmed) {
-            confirmEmail.confirm(member, email);
+            confirmEmail.confirm(user, email);
         } else {
-            confirmEmail.request(member, email);
+            confirmEmail.request(user, email);
         }
-        return member;
+        return user;
     }
 }

@@ -5,14 +5,14 @@ import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Patch;
 import com.winemall.user.email.PasswordChangeService;
-import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.PasswordVerifier;
-import com.winemall.user.member.PersonName;
-import com.winemall.user.member.ShopLanguage;
-import com.winemall.user.member.VerifiedPassword;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.PasswordVerifier;
+import com.winemall.user.users.PersonName;
+import com.winemall.user.users.ShopLanguage;
+import com.winemall.user.users.VerifiedPassword;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.password.PasswordLength;
 import java.util.Objects;
@@ -22,28 +22,28 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Changes a member's name, language and password: everything in the request, or nothing. A new
+/// Changes a user's name, language and password: everything in the request, or nothing. A new
 /// password ends all logins.
 @Component
 class UpdateProfileHandler {
 
     private static final Logger log = LoggerFactory.getLogger(UpdateProfileHandler.class);
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final PasswordVerifier verifier;
     private final PasswordHasher passwords;
     private final PasswordChangeService passwordChanges;
-    private final MemberEventPublisher events;
+    private final UserEventPublisher events;
     private final TransactionOperations transaction;
 
     UpdateProfileHandler(
-            MemberRepository members,
+            UserRepository users,
             PasswordVerifier verifier,
             PasswordHasher passwords,
             PasswordChangeService passwordChanges,
-            MemberEventPublisher events,
+            UserEventPublisher events,
             TransactionOperations transaction) {
-        this.members = members;
+        this.users = users;
         this.verifier = verifier;
         this.passwords = passwords;
         this.passwordChanges = passwordChanges;
@@ -51,35 +51,35 @@ class UpdateProfileHandler {
         this.transaction = transaction;
     }
 
-    Member handle(CustomerId id, UpdateProfile update) {
+    User handle(CustomerId id, UpdateProfile update) {
         return transaction.execute(_ ->
                 apply(
                         update,
-                        members.findLockedById(id.value())
+                        users.findLockedById(id.value())
                                 .orElseThrow(AccountDeletedException::new)));
     }
 
-    Member handle(VerifiedPassword verified, UpdateProfile update, Secret newPassword) {
+    User handle(VerifiedPassword verified, UpdateProfile update, Secret newPassword) {
         var hash = passwords.hash(newPassword);
         return transaction.execute(_ -> {
-            var member = verifier.lock(verified);
-            passwordChanges.change(member, hash);
-            log.atInfo().addKeyValue("customerId", member.id()).log("password changed");
-            return apply(update, member);
+            var user = verifier.lock(verified);
+            passwordChanges.change(user, hash);
+            log.atInfo().addKeyValue("customerId", user.id()).log("password changed");
+            return apply(update, user);
         });
     }
 
-    private Member apply(UpdateProfile update, Member member) {
+    private User apply(UpdateProfile update, User user) {
         boolean changed =
-                member.changeProfile(
-                        Objects.requireNonNullElse(update.name(), member.name()),
-                        Objects.requireNonNullElse(update.locale(), member.locale()));
-        changed |= update.locale() != null && member.markLocaleChosen();
-        members.saveAndFlush(member);
+                user.changeProfile(
+                        Objects.requireNonNullElse(update.name(), user.name()),
+                        Objects.requireNonNullElse(update.locale(), user.locale()));
+        changed |= update.locale() != null && user.markLocaleChosen();
+        users.saveAndFlush(user);
         if (changed) {
-            events.publishChange(member);
+            events.publishChange(user);
         }
-        return member;
+        return user;
     }
 
     /// A profile update. Omitted fields are unchanged.

@@ -1,6 +1,6 @@
-/// What members do with their own account: sign-up, profile and leaving.
+/// What users do with their own account: sign-up, profile and leaving.
 @ApplicationModule(
-        allowedDependencies = {"consent", "email", "member", "password", "secret", "session"})
+        allowedDependencies = {"consent", "email", "users", "password", "secret", "session"})
 @NullMarked
 package com.winemall.user.account;
 

@@ -5,11 +5,11 @@ import com.winemall.settings.Languages;
 import com.winemall.settings.LocalMall;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailTakenException;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.NewMember;
-import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.EmailTakenException;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.NewUser;
+import com.winemall.user.users.RegisterUsersHandler;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.PasswordTooCommonException;
@@ -34,8 +34,8 @@ class FirstAdministratorInitializer implements ApplicationRunner {
     private static final String ACTION = "Set it to a password of your own of 10 to 128 characters";
 
     private final @Nullable Account account;
-    private final MemberRepository members;
-    private final RegisterMembersHandler registerMembers;
+    private final UserRepository users;
+    private final RegisterUsersHandler registerUsers;
     private final PasswordHasher passwords;
 
     /// @throws InvalidSettingException if the address or the password is invalid, or the local
@@ -43,12 +43,12 @@ class FirstAdministratorInitializer implements ApplicationRunner {
     FirstAdministratorInitializer(
             AdminSettings settings,
             Environment environment,
-            MemberRepository members,
-            RegisterMembersHandler registerMembers,
+            UserRepository users,
+            RegisterUsersHandler registerUsers,
             PasswordHasher passwords) {
         this.account = checked(settings, environment);
-        this.members = members;
-        this.registerMembers = registerMembers;
+        this.users = users;
+        this.registerUsers = registerUsers;
         this.passwords = passwords;
     }
 
@@ -82,13 +82,13 @@ class FirstAdministratorInitializer implements ApplicationRunner {
     }
 
     private void register(Account wanted) {
-        var holder = members.findByEmailKey(wanted.email().key()).orElse(null);
+        var holder = users.findByEmailKey(wanted.email().key()).orElse(null);
         if (holder != null) {
             if (holder.role() != Role.ADMIN) {
                 log.atWarn()
                         .addKeyValue("customerId", holder.id())
                         .log(
-                                "winemall.admin.email belongs to a member who is not an"
+                                "winemall.admin.email belongs to a user who is not an"
                                         + " administrator");
             }
             return;
@@ -96,8 +96,8 @@ class FirstAdministratorInitializer implements ApplicationRunner {
         try {
             var hash = passwords.hash(wanted.password());
             var administrator =
-                    registerMembers.handle(
-                            new NewMember(
+                    registerUsers.handle(
+                            new NewUser(
                                             wanted.email(),
                                             NAME,
                                             hash,

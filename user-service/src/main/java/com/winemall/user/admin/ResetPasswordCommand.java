@@ -5,7 +5,7 @@ import com.winemall.starter.ServiceAutoConfiguration;
 import com.winemall.starter.secret.Secret;
 import com.winemall.user.email.EmailTokenRepository;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.member.EmailAddress;
+import com.winemall.user.users.EmailAddress;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// With `--winemall.reset-password=ADDRESS` the process prints a link that sets a new password for
-/// this member, removes the member's second factor, and ends. It needs the database only: an
+/// this user, removes the user's second factor, and ends. It needs the database only: an
 /// administrator gets in again even when no mail is delivered.
 final class ResetPasswordCommand
         implements ApplicationContextInitializer<ConfigurableApplicationContext> {
@@ -36,7 +36,7 @@ final class ResetPasswordCommand
         var token = createToken(service, email);
         System.out.println(
                 token.map(secret -> "Open this path in the shop: /reset?token=" + secret.value())
-                        .orElse("No member has this address, or too many links are open."));
+                        .orElse("No user has this address, or too many links are open."));
         System.exit(token.isPresent() ? 0 : 1);
     }
 
@@ -46,13 +46,13 @@ final class ResetPasswordCommand
             context.register(Beans.class);
             context.refresh();
             var jdbc = context.getBean(JdbcClient.class);
-            var member =
-                    jdbc.sql("select id from member where email_key = :key")
+            var user =
+                    jdbc.sql("select id from user_account where email_key = :key")
                             .param("key", new EmailAddress(email).key())
                             .query(UUID.class)
                             .optional();
             var token =
-                    member.flatMap(id ->
+                    user.flatMap(id ->
                             context.getBean(EmailTokenRepository.class)
                                     .create(
                                             new CustomerId(id),
@@ -63,7 +63,7 @@ final class ResetPasswordCommand
             // A command that fails leaves the account as it was.
             if (token.isPresent()) {
                 jdbc.sql("delete from second_factor where customer_id = :id")
-                        .param("id", member.orElseThrow())
+                        .param("id", user.orElseThrow())
                         .update();
             }
             return token;

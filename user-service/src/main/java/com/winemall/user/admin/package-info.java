@@ -1,5 +1,5 @@
 /// The first administrator, from configuration.
-@ApplicationModule(allowedDependencies = {"email", "member", "password"})
+@ApplicationModule(allowedDependencies = {"email", "users", "password"})
 @NullMarked
 package com.winemall.user.admin;
 

@@ -11,7 +11,7 @@ import com.winemall.starter.web.SecurityLog;
 import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.tokens.KeyExchange;
 import com.winemall.tokens.Role;
-import com.winemall.user.member.PersonName;
+import com.winemall.user.users.PersonName;
 import com.winemall.user.secret.RandomToken;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;

@@ -13,9 +13,9 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
-import com.winemall.user.member.LastAdministratorGuard;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.SecurityChangePublisher;
+import com.winemall.user.users.LastAdministratorGuard;
+import com.winemall.user.users.User;
+import com.winemall.user.users.SecurityChangePublisher;
 import com.winemall.user.session.RevocationRepository;
 import java.time.Clock;
 import java.time.Duration;
@@ -95,7 +95,7 @@ public class ApiKeyRepository {
 
     /// Revokes the keys that an administrator has made in the last seven days, and tells all
     /// administrators which keys these were, and which keys of the shop are still valid.
-    public void revokeRecentOf(Member administrator) {
+    public void revokeRecentOf(User administrator) {
         var now = clock.instant();
         var recent =
                 valid(
@@ -125,7 +125,7 @@ public class ApiKeyRepository {
                 .list();
     }
 
-    private void tell(SecurityChange change, Member administrator, List<ApiKey> keys) {
+    private void tell(SecurityChange change, User administrator, List<ApiKey> keys) {
         if (!keys.isEmpty()) {
             securityChanges.report(
                     change,

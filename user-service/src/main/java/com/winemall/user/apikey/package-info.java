@@ -1,5 +1,5 @@
 /// The keys with which other programs call the API (ADR 89).
-@ApplicationModule(allowedDependencies = {"member", "secret", "session", "token"})
+@ApplicationModule(allowedDependencies = {"users", "secret", "session", "token"})
 @NullMarked
 package com.winemall.user.apikey;
 

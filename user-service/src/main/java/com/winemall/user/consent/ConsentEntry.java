@@ -1,8 +1,8 @@
 package com.winemall.user.consent;
 
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
-import com.winemall.user.member.MarketingChoice;
-import com.winemall.user.member.Member;
+import com.winemall.user.users.MarketingChoice;
+import com.winemall.user.users.User;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
 
-/// One decision in the history of a member's consent.
+/// One decision in the history of a user's consent.
 @Entity
 @Table(name = "marketing_decision")
 public final class ConsentEntry extends EntityWithAssignedId<UUID> {
@@ -37,11 +37,11 @@ public final class ConsentEntry extends EntityWithAssignedId<UUID> {
     @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
     private ConsentEntry() {}
 
-    /// @param member the member who made the decision
-    ConsentEntry(UUID id, Member member) {
-        var choice = Objects.requireNonNull(member.marketing());
+    /// @param user the user who made the decision
+    ConsentEntry(UUID id, User user) {
+        var choice = Objects.requireNonNull(user.marketing());
         this.id = id;
-        this.customerId = member.getId();
+        this.customerId = user.getId();
         this.agreed = choice.agreed();
         this.decidedAt = choice.decidedAt();
         this.source = choice.source();

@@ -4,12 +4,12 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.MarketingChoice;
-import com.winemall.user.member.MarketingChoice.Source;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.MarketingChoice;
+import com.winemall.user.users.MarketingChoice.Source;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
 import java.time.Clock;
 import java.util.List;
 import org.slf4j.Logger;
@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Gives and withdraws the consent to marketing that article 50 of Korea's Network Act demands,
-/// and keeps its history. notification-service learns of each decision from the member's event, and
+/// and keeps its history. notification-service learns of each decision from the user's event, and
 /// confirms it by a mail.
 @Component
 @Transactional
@@ -26,72 +26,72 @@ public class MarketingConsentService {
 
     private static final Logger log = LoggerFactory.getLogger(MarketingConsentService.class);
 
-    private final MemberRepository members;
-    private final MemberEventPublisher events;
+    private final UserRepository users;
+    private final UserEventPublisher events;
     private final ConsentEntryRepository entries;
     private final IdGenerator ids;
     private final Clock clock;
 
     MarketingConsentService(
-            MemberRepository members,
-            MemberEventPublisher events,
+            UserRepository users,
+            UserEventPublisher events,
             ConsentEntryRepository entries,
             IdGenerator ids,
             Clock clock) {
-        this.members = members;
+        this.users = users;
         this.events = events;
         this.entries = entries;
         this.ids = ids;
         this.clock = clock;
     }
 
-    /// Does nothing if the member already has what is asked for. A first refusal is stored all the
+    /// Does nothing if the user already has what is asked for. A first refusal is stored all the
     /// same, so that no file can bring an older consent. A box that is left empty at the sign-up is
     /// no refusal.
     ///
-    /// @param member the member, which must be locked or new
+    /// @param user the user, which must be locked or new
     /// @throws ProblemException `UNDER_AGE` if a minor agrees
-    public void decide(Member member, boolean agreed, Source source) {
-        if (agreed && member.isKnownMinor()) {
+    public void decide(User user, boolean agreed, Source source) {
+        if (agreed && user.isKnownMinor()) {
             throw new ProblemException(
                     UserProblem.UNDER_AGE, "Pass the age check before you agree to marketing");
         }
         boolean isFirstRefusal =
-                !agreed && source != Source.SIGN_UP && member.marketing() == null;
-        if (member.agreesToMarketing() == agreed && !isFirstRefusal) {
+                !agreed && source != Source.SIGN_UP && user.marketing() == null;
+        if (user.agreesToMarketing() == agreed && !isFirstRefusal) {
             return;
         }
-        store(member, agreed, source);
+        store(user, agreed, source);
     }
 
-    /// Ends the consent of a member whom the age check has found to be a minor. The member can
+    /// Ends the consent of a user whom the age check has found to be a minor. The user can
     /// agree again only after passing the check.
     public void excludeMinor(CustomerId id) {
-        var member = members.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
-        var before = member.marketing();
+        var user = users.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
+        var before = user.marketing();
         if (before == null || before.source() != Source.AGE_CHECK) {
-            store(member, false, Source.AGE_CHECK);
+            store(user, false, Source.AGE_CHECK);
         }
     }
 
-    private void store(Member member, boolean agreed, Source source) {
-        member.decide(new MarketingChoice(agreed, clock.instant(), source));
-        members.saveAndFlush(member);
-        record(List.of(member));
-        events.publishChange(member);
+    private void store(User user, boolean agreed, Source source) {
+        user.decide(new MarketingChoice(agreed, clock.instant(), source));
+        users.saveAndFlush(user);
+        record(List.of(user));
+        events.publishChange(user);
         log.atInfo()
-                .addKeyValue("customerId", member.id())
+                .addKeyValue("customerId", user.id())
                 .addKeyValue("source", source)
                 .log(agreed ? "consent to marketing given" : "consent to marketing withdrawn");
     }
 
-    /// Adds the latest decisions of these stored members to the history.
-    public void record(List<Member> decided) {
+    /// Adds the latest decisions of these stored users to the history.
+    public void record(List<User> decided) {
         entries.saveAllAndFlush(
-                decided.stream().map(member -> new ConsentEntry(ids.next(), member)).toList());
+                decided.stream().map(user -> new ConsentEntry(ids.next(), user)).toList());
     }
 
-    /// Returns a member's decisions, the latest first.
+    /// Returns a user's decisions, the latest first.
     public List<MarketingChoice> history(CustomerId id) {
         return entries.findByCustomerIdOrderByNumberDesc(id.value()).stream()
                 .map(ConsentEntry::choice)

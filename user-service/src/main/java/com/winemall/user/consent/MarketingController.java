@@ -5,9 +5,9 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.MarketingChoice.Source;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.MarketingChoice.Source;
+import com.winemall.user.users.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -28,18 +28,18 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// A member's own decisions about marketing: in the account, and by the link in a mail.
+/// A user's own decisions about marketing: in the account, and by the link in a mail.
 @RestController
 class MarketingController {
 
     private static final String UNSUBSCRIBE = "/api/marketing/unsubscribe";
     private static final String TOKEN = "[\\w-]{1,100}";
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final MarketingConsentService consents;
 
-    MarketingController(MemberRepository members, MarketingConsentService consents) {
-        this.members = members;
+    MarketingController(UserRepository users, MarketingConsentService consents) {
+        this.users = users;
         this.consents = consents;
     }
 
@@ -56,11 +56,11 @@ class MarketingController {
     @PutMapping("/api/users/me/marketing")
     @Transactional
     Profile decideOnMarketing(Caller caller, @Valid @RequestBody MarketingConsentChange body) {
-        var member =
-                members.findLockedById(caller.id().value())
+        var user =
+                users.findLockedById(caller.id().value())
                         .orElseThrow(AccountDeletedException::new);
-        consents.decide(member, body.agreed(), Source.ACCOUNT);
-        return member.profile();
+        consents.decide(user, body.agreed(), Source.ACCOUNT);
+        return user.profile();
     }
 
     /// Only leads to a page that asks, because virus scanners open the links in mails.
@@ -99,10 +99,10 @@ class MarketingController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @Transactional
     void endMarketing(@RequestParam(required = false) @Nullable String token) {
-        var member =
-                members.findLockedByUnsubscribeToken(wellFormed(token))
+        var user =
+                users.findLockedByUnsubscribeToken(wellFormed(token))
                         .orElseThrow(MarketingController::invalidLink);
-        consents.decide(member, false, Source.LINK);
+        consents.decide(user, false, Source.LINK);
     }
 
     private static String wellFormed(@Nullable String token) {

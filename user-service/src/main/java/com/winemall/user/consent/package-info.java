@@ -1,5 +1,5 @@
 /// The consent to marketing, and its history.
-@ApplicationModule(allowedDependencies = {"member"})
+@ApplicationModule(allowedDependencies = {"users"})
 @NullMarked
 package com.winemall.user.consent;
 

@@ -2,7 +2,7 @@ package com.winemall.user.directory;
 
 import com.winemall.starter.clients.api.AddresseeLookupApi;
 import com.winemall.starter.security.AccessRules;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.UserRepository;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Set;
@@ -13,16 +13,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class AddresseeLookupController implements AddresseeLookupApi {
 
-    private final MemberRepository members;
+    private final UserRepository users;
 
-    AddresseeLookupController(MemberRepository members) {
-        this.members = members;
+    AddresseeLookupController(UserRepository users) {
+        this.users = users;
     }
 
     @RolesAllowed(AccessRules.SERVICE)
     @Override
     public List<Addressee> addressees(Set<UUID> ids) {
-        return members.findByIdIn(ids).stream()
+        return users.findByIdIn(ids).stream()
                 .map(it -> new Addressee(it.id(), it.name(), it.locale()))
                 .toList();
     }

@@ -12,15 +12,15 @@ import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.group.CustomerGroupService;
-import com.winemall.user.member.AccountBlock;
-import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.MarketingChoice;
-import com.winemall.user.member.ConsentStatement;
-import com.winemall.user.member.DeleteAccountHandler;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberNotFoundException;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.AccountBlock;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.MarketingChoice;
+import com.winemall.user.users.ConsentStatement;
+import com.winemall.user.users.DeleteAccountHandler;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserNotFoundException;
+import com.winemall.user.users.UserRepository;
 import com.winemall.user.session.RevocationRepository;
 import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
@@ -54,8 +54,8 @@ import org.springframework.web.bind.annotation.RestController;
 @Transactional
 class CustomerRecordController {
 
-    private final MemberRepository members;
-    private final MemberEventPublisher events;
+    private final UserRepository users;
+    private final UserEventPublisher events;
     private final CustomerGroupService groups;
     private final MarketingConsentService consents;
     private final ClaimAccountHandler claimAccount;
@@ -65,8 +65,8 @@ class CustomerRecordController {
     private final Clock clock;
 
     CustomerRecordController(
-            MemberRepository members,
-            MemberEventPublisher events,
+            UserRepository users,
+            UserEventPublisher events,
             CustomerGroupService groups,
             MarketingConsentService consents,
             ClaimAccountHandler claimAccount,
@@ -74,7 +74,7 @@ class CustomerRecordController {
             SessionRepository sessions,
             RevocationRepository revocations,
             Clock clock) {
-        this.members = members;
+        this.users = users;
         this.events = events;
         this.groups = groups;
         this.consents = consents;
@@ -85,7 +85,7 @@ class CustomerRecordController {
         this.clock = clock;
     }
 
-    /// A member's right of access includes what the merchant has noted about them.
+    /// A user's right of access includes what the merchant has noted about them.
     @Operation(
             summary = "Retrieve your customer record",
             description = "Includes group names and the marketing consent history, newest first.")
@@ -93,7 +93,7 @@ class CustomerRecordController {
     @GetMapping("/me/record")
     CustomerRecord ownRecord(Caller caller) {
         return recordOf(
-                members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new));
+                users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new));
     }
 
     /// @param id the customer ID
@@ -104,7 +104,7 @@ class CustomerRecordController {
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/record")
     CustomerRecord customerRecord(@PathVariable UUID id) {
-        return recordOf(members.findOneById(id).orElseThrow(() -> new MemberNotFoundException(id)));
+        return recordOf(users.findOneById(id).orElseThrow(() -> new UserNotFoundException(id)));
     }
 
     /// @param id the customer ID
@@ -119,9 +119,9 @@ class CustomerRecordController {
     @PutMapping("/{id}/note")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void changeNote(@PathVariable UUID id, @Valid @RequestBody CustomerNote body) {
-        var member = locked(id);
-        member.changeNote(body.note().isBlank() ? null : body.note().strip());
-        members.saveAndFlush(member);
+        var user = locked(id);
+        user.changeNote(body.note().isBlank() ? null : body.note().strip());
+        users.saveAndFlush(user);
     }
 
     /// Staff cannot be blocked, so that they cannot lock each other or the last administrator out.
@@ -139,19 +139,19 @@ class CustomerRecordController {
     @PutMapping("/{id}/block")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void block(Caller caller, @PathVariable UUID id, @Valid @RequestBody BlockReason body) {
-        var member = locked(id);
-        if (member.role() != Role.CUSTOMER) {
+        var user = locked(id);
+        if (user.role() != Role.CUSTOMER) {
             throw new ProblemException(
                     UserProblem.ACCOUNT_OF_STAFF, "An administrator must revoke its role first");
         }
-        if (member.block() == null) {
-            member.blockWith(
+        if (user.block() == null) {
+            user.blockWith(
                     new AccountBlock(clock.instant(), caller.name(), body.reason().strip()));
-            revocations.revoke(member.id(), member.version());
-            sessions.endAllBut(null, member.id());
-            members.saveAndFlush(member);
-            events.publishChange(member);
-            SecurityLog.about(member.id()).addKeyValue("by", caller.id()).log("account blocked");
+            revocations.revoke(user.id(), user.version());
+            sessions.endAllBut(null, user.id());
+            users.saveAndFlush(user);
+            events.publishChange(user);
+            SecurityLog.about(user.id()).addKeyValue("by", caller.id()).log("account blocked");
         }
     }
 
@@ -162,12 +162,12 @@ class CustomerRecordController {
     @DeleteMapping("/{id}/block")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void unblock(Caller caller, @PathVariable UUID id) {
-        var member = locked(id);
-        if (member.block() != null) {
-            member.unblock();
-            members.saveAndFlush(member);
-            events.publishChange(member);
-            SecurityLog.about(member.id()).addKeyValue("by", caller.id()).log("account unblocked");
+        var user = locked(id);
+        if (user.block() != null) {
+            user.unblock();
+            users.saveAndFlush(user);
+            events.publishChange(user);
+            SecurityLog.about(user.id()).addKeyValue("by", caller.id()).log("account unblocked");
         }
     }
 
@@ -214,33 +214,33 @@ class CustomerRecordController {
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void deleteUnclaimed(Caller caller, @PathVariable UUID id) {
-        var member = unclaimed(id);
-        deleteAccount.delete(member);
-        SecurityLog.about(member.id()).addKeyValue("by", caller.id()).log("account deleted");
+        var user = unclaimed(id);
+        deleteAccount.delete(user);
+        SecurityLog.about(user.id()).addKeyValue("by", caller.id()).log("account deleted");
     }
 
-    private CustomerRecord recordOf(Member member) {
+    private CustomerRecord recordOf(User user) {
         return new CustomerRecord(
-                groups.names(member.groups()),
-                member.note(),
-                member.block(),
-                member.importedAt(),
-                member.consentStatement(),
-                consents.history(member.id()));
+                groups.names(user.groups()),
+                user.note(),
+                user.block(),
+                user.importedAt(),
+                user.consentStatement(),
+                consents.history(user.id()));
     }
 
-    private Member unclaimed(UUID id) {
-        var member = locked(id);
-        if (!member.isUnclaimed()) {
+    private User unclaimed(UUID id) {
+        var user = locked(id);
+        if (!user.isUnclaimed()) {
             throw new ProblemException(
                     UserProblem.ACCOUNT_CLAIMED,
                     "This is possible only for an imported account that has not been claimed");
         }
-        return member;
+        return user;
     }
 
-    private Member locked(UUID id) {
-        return members.findLockedById(id).orElseThrow(() -> new MemberNotFoundException(id));
+    private User locked(UUID id) {
+        return users.findLockedById(id).orElseThrow(() -> new UserNotFoundException(id));
     }
 
     /// The merchant's records about a customer.
@@ -269,7 +269,7 @@ class CustomerRecordController {
     /// @param note the note text; empty to delete the note
     record CustomerNote(
             @NotNull
-                    @Size(max = Member.NOTE_LENGTH_MAX)
+                    @Size(max = User.NOTE_LENGTH_MAX)
                     @Pattern(regexp = "[\\P{Cc}\\s]*", message = "must have no control characters")
                     String note) {}
 }

@@ -1,8 +1,8 @@
 package com.winemall.user.directory;
 
 import com.winemall.starter.clients.api.DirectoryApi;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
@@ -14,11 +14,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class DirectoryController implements DirectoryApi {
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final DirectoryRepository directory;
 
-    DirectoryController(MemberRepository members, DirectoryRepository directory) {
-        this.members = members;
+    DirectoryController(UserRepository users, DirectoryRepository directory) {
+        this.users = users;
         this.directory = directory;
     }
 
@@ -31,7 +31,7 @@ class DirectoryController implements DirectoryApi {
                     """)
     @RolesAllowed("SUPPORT")
     @Override
-    public MatchingMembers matchingMembers(MemberFilter filter) {
+    public MatchingUsers matchingUsers(UserFilter filter) {
         return directory.matching(filter);
     }
 
@@ -39,18 +39,18 @@ class DirectoryController implements DirectoryApi {
     @RolesAllowed("SUPPORT")
     @Override
     public List<DirectoryEntry> directoryEntries(WantedEntries body) {
-        return members.findByIdIn(body.ids()).stream().map(DirectoryController::entryOf).toList();
+        return users.findByIdIn(body.ids()).stream().map(DirectoryController::entryOf).toList();
     }
 
-    private static DirectoryEntry entryOf(Member member) {
-        var decision = member.membership().marketing();
+    private static DirectoryEntry entryOf(User user) {
+        var decision = user.accountState().marketing();
         return new DirectoryEntry(
-                member.getId(),
-                member.email(),
-                member.name(),
-                member.groups(),
-                member.note(),
-                member.isUnclaimed(),
+                user.getId(),
+                user.email(),
+                user.name(),
+                user.groups(),
+                user.note(),
+                user.isUnclaimed(),
                 decision != null && decision.agreed());
     }
 }

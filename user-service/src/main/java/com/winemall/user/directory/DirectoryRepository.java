@@ -2,10 +2,10 @@ package com.winemall.user.directory;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
-import com.winemall.starter.clients.api.DirectoryApi.MatchingMembers;
-import com.winemall.starter.clients.api.DirectoryApi.MemberFilter;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.starter.clients.api.DirectoryApi.MatchingUsers;
+import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.List;
@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Searches and filters members.
+/// Searches and filters users.
 @Repository
 class DirectoryRepository {
 
-    /// The text whose suffixes the index `member_search` has.
+    /// The text whose suffixes the index `user_account_search` has.
     private static final String TEXT = "lower(replace(name, ' ', '') || ' ' || email)";
 
     private static final String EXACT =
@@ -29,22 +29,22 @@ class DirectoryRepository {
     private static final String NEWEST = "order by id desc limit 1000";
 
     private final JdbcClient jdbc;
-    private final MemberRepository members;
+    private final UserRepository users;
 
-    DirectoryRepository(JdbcClient jdbc, MemberRepository members) {
+    DirectoryRepository(JdbcClient jdbc, UserRepository users) {
         this.jdbc = jdbc;
-        this.members = members;
+        this.users = users;
     }
 
-    /// Returns the members who have each of the words in their name or address. Exact matches come
+    /// Returns the users who have each of the words in their name or address. Exact matches come
     /// first, then the newest.
-    List<Member> search(String text, int max) {
+    List<User> search(String text, int max) {
         if (text.isBlank()) {
             return List.of();
         }
         var words =
                 List.of(Normalizer.normalize(text.strip(), Normalizer.Form.NFC).split("\\s+", -1));
-        // A frequent word has enough matches among the newest members. The index would return them
+        // A frequent word has enough matches among the newest users. The index would return them
         // all.
         var newest = find(NEWEST, words, max);
         var partial = newest.size() == max ? newest : find(candidates(words.size()), words, max);
@@ -53,8 +53,8 @@ class DirectoryRepository {
                         .distinct()
                         .limit(max)
                         .toList();
-        return members.findByIdIn(ids).stream()
-                .sorted(Comparator.comparingInt(member -> ids.indexOf(member.getId())))
+        return users.findByIdIn(ids).stream()
+                .sorted(Comparator.comparingInt(user -> ids.indexOf(user.getId())))
                 .toList();
     }
 
@@ -66,11 +66,11 @@ class DirectoryRepository {
                                 " && ", "where suffixes(" + TEXT + ") @@ (select ", ")"));
     }
 
-    /// `offset 0` keeps PostgreSQL from scanning all members by ID for a rare word.
+    /// `offset 0` keeps PostgreSQL from scanning all users by ID for a rare word.
     private List<UUID> find(String among, List<String> words, int max) {
         return jdbc.sql(
                         """
-                        select id from (select id, name, email from member %s offset 0) as candidate
+                        select id from (select id, name, email from user_account %s offset 0) as candidate
                         where %s like all (:patterns::text[])
                         order by id desc limit :max
                         """
@@ -87,8 +87,8 @@ class DirectoryRepository {
         return "%" + word.toLowerCase(Locale.ROOT).replaceAll("[\\\\%_]", "\\\\$0") + "%";
     }
 
-    MatchingMembers matching(MemberFilter filter) {
-        var matching = "from member where " + condition(filter);
+    MatchingUsers matching(UserFilter filter) {
+        var matching = "from user_account where " + condition(filter);
         var order = Boolean.TRUE.equals(filter.byName()) ? "lower(name), id" : "id desc";
         var ids =
                 jdbc.sql("select id " + matching + " order by " + order + " limit :limit::integer")
@@ -104,10 +104,10 @@ class DirectoryRepository {
                         .param("group", filter.group())
                         .query(Long.class)
                         .single();
-        return new MatchingMembers(ids, total);
+        return new MatchingUsers(ids, total);
     }
 
-    private static String condition(MemberFilter filter) {
+    private static String condition(UserFilter filter) {
         var ofGroup =
                 filter.group() == null
                         ? "true"
@@ -118,9 +118,9 @@ class DirectoryRepository {
         return ofGroup
                 + " and "
                 + switch (filter.only()) {
-                    case CONSENTING -> MemberRepository.CONSENTS_TO_MARKETING;
+                    case CONSENTING -> UserRepository.CONSENTS_TO_MARKETING;
                     case NOT_CONSENTING ->
-                            "(" + MemberRepository.CONSENTS_TO_MARKETING + ") is not true";
+                            "(" + UserRepository.CONSENTS_TO_MARKETING + ") is not true";
                     case UNCLAIMED -> "unclaimed";
                 };
     }

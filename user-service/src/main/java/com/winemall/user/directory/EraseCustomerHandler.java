@@ -7,10 +7,10 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.DeleteAccountHandler;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberNotFoundException;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.DeleteAccountHandler;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserNotFoundException;
+import com.winemall.user.users.UserRepository;
 import java.util.List;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -27,17 +27,17 @@ class EraseCustomerHandler {
 
     private static final Logger log = LoggerFactory.getLogger(EraseCustomerHandler.class);
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final DeleteAccountHandler deleteAccount;
     private final ServiceClientFactory clients;
     private final TransactionOperations transaction;
 
     EraseCustomerHandler(
-            MemberRepository members,
+            UserRepository users,
             DeleteAccountHandler deleteAccount,
             ServiceClientFactory clients,
             TransactionOperations transaction) {
-        this.members = members;
+        this.users = users;
         this.deleteAccount = deleteAccount;
         this.clients = clients;
         this.transaction = transaction;
@@ -72,12 +72,12 @@ class EraseCustomerHandler {
         }
     }
 
-    private Member lockedCustomer(UUID id) {
-        var member = members.findLockedById(id).orElseThrow(() -> new MemberNotFoundException(id));
-        if (member.role() != Role.CUSTOMER) {
+    private User lockedCustomer(UUID id) {
+        var user = users.findLockedById(id).orElseThrow(() -> new UserNotFoundException(id));
+        if (user.role() != Role.CUSTOMER) {
             throw new ProblemException(
                     UserProblem.ACCOUNT_OF_STAFF, "Remove the account's staff role first");
         }
-        return member;
+        return user;
     }
 }

@@ -6,8 +6,8 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.group.CustomerGroupService;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.ArrayList;
@@ -25,20 +25,20 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class GroupInvitationController {
 
-    private static final int MEMBERS_PER_TRANSACTION = 100;
+    private static final int USERS_PER_TRANSACTION = 100;
 
     private final CustomerGroupService groups;
-    private final MemberRepository members;
+    private final UserRepository users;
     private final ClaimAccountHandler claimAccount;
     private final TransactionOperations transaction;
 
     GroupInvitationController(
             CustomerGroupService groups,
-            MemberRepository members,
+            UserRepository users,
             ClaimAccountHandler claimAccount,
             TransactionOperations transaction) {
         this.groups = groups;
-        this.members = members;
+        this.users = users;
         this.claimAccount = claimAccount;
         this.transaction = transaction;
     }
@@ -67,11 +67,11 @@ class GroupInvitationController {
         }
         var ids = groups.membersOf(group).stream().map(CustomerGroupService.GroupMember::id);
         List<Outcome> outcomes = new ArrayList<>();
-        for (var some : ids.gather(Gatherers.windowFixed(MEMBERS_PER_TRANSACTION)).toList()) {
+        for (var some : ids.gather(Gatherers.windowFixed(USERS_PER_TRANSACTION)).toList()) {
             transaction.executeWithoutResult(_ -> {
-                for (var member : members.findLockedByIdInOrderById(some)) {
-                    if (member.isUnclaimed() && member.block() == null) {
-                        outcomes.add(invite(member, includeRefusing));
+                for (var user : users.findLockedByIdInOrderById(some)) {
+                    if (user.isUnclaimed() && user.block() == null) {
+                        outcomes.add(invite(user, includeRefusing));
                     }
                 }
             });
@@ -82,11 +82,11 @@ class GroupInvitationController {
                 Collections.frequency(outcomes, Outcome.REFUSING));
     }
 
-    private Outcome invite(Member member, boolean includeRefusing) {
-        if (!includeRefusing && member.marketing() != null && !member.agreesToMarketing()) {
+    private Outcome invite(User user, boolean includeRefusing) {
+        if (!includeRefusing && user.marketing() != null && !user.agreesToMarketing()) {
             return Outcome.REFUSING;
         }
-        return claimAccount.inviteWithGroup(member) ? Outcome.INVITED : Outcome.INVITED_BEFORE;
+        return claimAccount.inviteWithGroup(user) ? Outcome.INVITED : Outcome.INVITED_BEFORE;
     }
 
     private enum Outcome {

@@ -1,5 +1,5 @@
 /// What staff see of the customers, and keep about them.
-@ApplicationModule(allowedDependencies = {"consent", "email", "group", "member", "session"})
+@ApplicationModule(allowedDependencies = {"consent", "email", "group", "users", "session"})
 @NullMarked
 package com.winemall.user.directory;
 

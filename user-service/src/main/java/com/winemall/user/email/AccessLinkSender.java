@@ -4,9 +4,9 @@ import com.winemall.contracts.user.LinkRequest.LoginLinkRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
 import java.time.Clock;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -18,13 +18,13 @@ class AccessLinkSender {
 
     private final EmailTokenRepository tokens;
     private final MailboxQuota quota;
-    private final MemberEventPublisher events;
+    private final UserEventPublisher events;
     private final Clock clock;
 
     AccessLinkSender(
             EmailTokenRepository tokens,
             MailboxQuota quota,
-            MemberEventPublisher events,
+            UserEventPublisher events,
             Clock clock) {
         this.tokens = tokens;
         this.quota = quota;
@@ -32,45 +32,45 @@ class AccessLinkSender {
         this.clock = clock;
     }
 
-    void sendResetLink(Member member) {
-        sealedToken(member, Purpose.RESET_PASSWORD)
+    void sendResetLink(User user) {
+        sealedToken(user, Purpose.RESET_PASSWORD)
                 .map(token ->
                         new PasswordResetRequested(
-                                member.id(),
-                                member.version(),
-                                member.email(),
-                                member.locale().code(),
+                                user.id(),
+                                user.version(),
+                                user.email(),
+                                user.locale().code(),
                                 token,
                                 clock.instant()))
                 .ifPresent(events::publishRequest);
     }
 
     /// @return false if no link was sent, because the limit of links is reached
-    boolean sendLoginLink(Member member) {
+    boolean sendLoginLink(User user) {
         var request =
-                sealedToken(member, Purpose.LOG_IN)
+                sealedToken(user, Purpose.LOG_IN)
                         .map(token ->
                                 new LoginLinkRequested(
-                                        member.id(),
-                                        member.version(),
-                                        member.email(),
-                                        member.locale().code(),
+                                        user.id(),
+                                        user.version(),
+                                        user.email(),
+                                        user.locale().code(),
                                         token,
                                         clock.instant()));
         request.ifPresent(events::publishRequest);
         return request.isPresent();
     }
 
-    private Optional<String> sealedToken(Member member, Purpose purpose) {
+    private Optional<String> sealedToken(User user, Purpose purpose) {
         return tokens.create(
-                        member.id(),
+                        user.id(),
                         purpose,
-                        member.email(),
+                        user.email(),
                         AskedBy.VISITOR,
                         () ->
-                                member.emailConfirmed()
-                                        || member.isUnclaimed()
-                                        || quota.take(new EmailAddress(member.email())))
+                                user.emailConfirmed()
+                                        || user.isUnclaimed()
+                                        || quota.take(new EmailAddress(user.email())))
                 .map(events::seal);
     }
 }

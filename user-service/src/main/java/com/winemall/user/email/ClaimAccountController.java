@@ -6,12 +6,12 @@ import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.MailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.PersonName;
-import com.winemall.user.member.ShopLanguage;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.PersonName;
+import com.winemall.user.users.ShopLanguage;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.password.PasswordLength;
@@ -37,19 +37,19 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/auth/account-claims")
 class ClaimAccountController {
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final ClaimAccountHandler handler;
     private final PasswordHasher passwords;
     private final LoginAttemptLimiter attempts;
     private final TransactionOperations transaction;
 
     ClaimAccountController(
-            MemberRepository members,
+            UserRepository users,
             ClaimAccountHandler handler,
             PasswordHasher passwords,
             LoginAttemptLimiter attempts,
             TransactionOperations transaction) {
-        this.members = members;
+        this.users = users;
         this.handler = handler;
         this.passwords = passwords;
         this.attempts = attempts;
@@ -71,18 +71,18 @@ class ClaimAccountController {
     void requestClaimLink(@Valid @RequestBody ClaimLinkRequest body) {
         transaction.executeWithoutResult(_ ->
                 find(body)
-                        .filter(Member::isUnclaimed)
+                        .filter(User::isUnclaimed)
                         .ifPresent(it -> handler.sendLink(it, AskedBy.VISITOR)));
     }
 
-    private Optional<Member> find(ClaimLinkRequest body) {
+    private Optional<User> find(ClaimLinkRequest body) {
         if (body.customerId() != null) {
-            return members.findOneById(body.customerId());
+            return users.findOneById(body.customerId());
         }
         if (body.email() == null) {
             throw ProblemException.invalid("email", "is required without customerId");
         }
-        return members.findByEmailKey(new EmailAddress(body.email()).key());
+        return users.findByEmailKey(new EmailAddress(body.email()).key());
     }
 
     /// Fills the form of the page. This is a POST, so that the token is not part of a URL.
@@ -93,8 +93,8 @@ class ClaimAccountController {
     @ProblemCodes("400 INVALID_LINK")
     @PostMapping("/previews")
     AccountToClaim previewClaim(@Valid @RequestBody ClaimToken body) {
-        var member = handler.find(body.token());
-        return new AccountToClaim(member.email(), member.name(), member.agreesToMarketing());
+        var user = handler.find(body.token());
+        return new AccountToClaim(user.email(), user.name(), user.agreesToMarketing());
     }
 
     /// Also lifts this client's wait, because the owner may have tried passwords before.

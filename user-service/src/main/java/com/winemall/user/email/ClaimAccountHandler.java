@@ -7,12 +7,12 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.MarketingChoice.Source;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.MarketingChoice.Source;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
 import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,28 +22,28 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Hands an imported account to its owner, who has to prove that they read its mailbox. The account
 /// keeps its id, and with it its groups and its shares in allocations. The age is checked
-/// afterwards, as for every member.
+/// afterwards, as for every user.
 @Component
 @Transactional
 public class ClaimAccountHandler {
 
     private static final Logger log = LoggerFactory.getLogger(ClaimAccountHandler.class);
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final EmailTokenRepository tokens;
     private final ConfirmEmailHandler confirmEmail;
     private final MarketingConsentService consents;
-    private final MemberEventPublisher events;
+    private final UserEventPublisher events;
     private final Clock clock;
 
     ClaimAccountHandler(
-            MemberRepository members,
+            UserRepository users,
             EmailTokenRepository tokens,
             ConfirmEmailHandler confirmEmail,
             MarketingConsentService consents,
-            MemberEventPublisher events,
+            UserEventPublisher events,
             Clock clock) {
-        this.members = members;
+        this.users = users;
         this.tokens = tokens;
         this.confirmEmail = confirmEmail;
         this.consents = consents;
@@ -55,33 +55,33 @@ public class ClaimAccountHandler {
     /// the address comes from the merchant, and a stranger could use that quota up by signing up.
     ///
     /// @return false if no link was sent, because the limit of links is reached
-    public boolean sendLink(Member member, AskedBy askedBy) {
-        return requestMail(member, askedBy, false);
+    public boolean sendLink(User user, AskedBy askedBy) {
+        return requestMail(user, askedBy, false);
     }
 
     /// Sends the link as one of many, in a mail that waits for more urgent ones.
     ///
-    /// @param member the member, which must be locked and unclaimed
-    /// @return false if no link was sent, because the member has a valid one from staff
-    public boolean inviteWithGroup(Member member) {
-        return !tokens.hasLinkFromStaff(member.id(), Purpose.CLAIM_ACCOUNT)
-                && requestMail(member, AskedBy.STAFF, true);
+    /// @param user the user, which must be locked and unclaimed
+    /// @return false if no link was sent, because the user has a valid one from staff
+    public boolean inviteWithGroup(User user) {
+        return !tokens.hasLinkFromStaff(user.id(), Purpose.CLAIM_ACCOUNT)
+                && requestMail(user, AskedBy.STAFF, true);
     }
 
-    private boolean requestMail(Member member, AskedBy askedBy, boolean toGroup) {
+    private boolean requestMail(User user, AskedBy askedBy, boolean toGroup) {
         var request =
                 tokens.create(
-                                member.id(),
+                                user.id(),
                                 Purpose.CLAIM_ACCOUNT,
-                                member.email(),
+                                user.email(),
                                 askedBy,
                                 () -> true)
                         .map(token ->
                                 new AccountClaimRequested(
-                                        member.id(),
-                                        member.version(),
-                                        member.email(),
-                                        member.locale().code(),
+                                        user.id(),
+                                        user.version(),
+                                        user.email(),
+                                        user.locale().code(),
                                         events.seal(token),
                                         toGroup,
                                         clock.instant()));
@@ -92,13 +92,13 @@ public class ClaimAccountHandler {
     /// Returns the account that a link would claim.
     ///
     /// @throws ProblemException `INVALID_LINK`
-    Member find(Secret token) {
+    User find(Secret token) {
         var link = tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
-        return members.findOneById(link.customerId()).orElseThrow(AccountDeletedException::new);
+        return users.findOneById(link.customerId()).orElseThrow(AccountDeletedException::new);
     }
 
     /// @param marketing the marketing consent, or null to keep the imported one
-    /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another member has confirmed
+    /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another user has confirmed
     ///   the same mailbox
     void claimByLink(
             Secret token,
@@ -107,30 +107,30 @@ public class ClaimAccountHandler {
             String passwordHash,
             @Nullable Boolean marketing) {
         var link = tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
-        var member =
-                members.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
+        var user =
+                users.findLockedById(link.customerId()).orElseThrow(AccountDeletedException::new);
         // Another request may have used the token before this one got the lock.
         if (tokens.find(token, Purpose.CLAIM_ACCOUNT).isEmpty()) {
             throw new InvalidLinkException();
         }
-        member.changePassword(passwordHash);
-        claim(member, name, language);
+        user.changePassword(passwordHash);
+        claim(user, name, language);
         if (marketing != null) {
-            consents.decide(member, marketing, Source.SIGN_UP);
+            consents.decide(user, marketing, Source.SIGN_UP);
         }
     }
 
-    /// @param member the locked member, whose mailbox ownership the caller has verified
+    /// @param user the locked user, whose mailbox ownership the caller has verified
     /// @param language the language, or null to keep the imported one
-    public void claim(Member member, String name, @Nullable Language language) {
-        member.claim();
-        member.changeProfile(name, language == null ? member.locale() : language);
+    public void claim(User user, String name, @Nullable Language language) {
+        user.claim();
+        user.changeProfile(name, language == null ? user.locale() : language);
         if (language != null) {
-            member.markLocaleChosen();
+            user.markLocaleChosen();
         }
         // This also publishes the change.
-        confirmEmail.confirm(member, new EmailAddress(member.email()));
-        tokens.deleteAll(member.id());
-        log.atInfo().addKeyValue("customerId", member.id()).log("account claimed");
+        confirmEmail.confirm(user, new EmailAddress(user.email()));
+        tokens.deleteAll(user.id());
+        log.atInfo().addKeyValue("customerId", user.id()).log("account claimed");
     }
 }

@@ -7,9 +7,9 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLaterException;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.MailAddress;
-import com.winemall.user.member.PasswordVerifier;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
@@ -29,8 +29,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Changes and confirms a member's e-mail address.
-@Tag(name = "Member")
+/// Changes and confirms a user's e-mail address.
+@Tag(name = "User")
 @RestController
 @RequestMapping("/api/users")
 class ConfirmEmailController {
@@ -80,7 +80,7 @@ class ConfirmEmailController {
         }
     }
 
-    /// Sends the link again that confirms the member's address.
+    /// Sends the link again that confirms the user's address.
     @Operation(
             summary = "Resend the confirmation email",
             description =

@@ -21,9 +21,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class EmailTokenRepository implements RetentionPolicyProvider {
 
-    /// The most tokens for one purpose that a member can have at a time, so that a stranger cannot
+    /// The most tokens for one purpose that a user can have at a time, so that a stranger cannot
     /// flood a mailbox.
-    private static final int PER_MEMBER_MAX = 5;
+    private static final int PER_USER_MAX = 5;
 
     /// An older token does not count, even if it is still valid.
     private static final Duration COUNTED_FOR = Duration.ofDays(1);
@@ -36,18 +36,18 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Only links that are mailed count. So a member who is refused has several valid links in the
+    /// Only links that are mailed count. So a user who is refused has several valid links in the
     /// mailbox, regardless of who requested them.
     ///
     /// @param mailboxQuota a callback that takes the link from the [MailboxQuota], if that applies
-    /// @return empty if the member or the mailbox has had too many links
+    /// @return empty if the user or the mailbox has had too many links
     public Optional<Secret> create(
             CustomerId customerId,
             Purpose purpose,
             String email,
             AskedBy askedBy,
             BooleanSupplier mailboxQuota) {
-        if (countLocked(customerId, purpose, askedBy) >= PER_MEMBER_MAX
+        if (countLocked(customerId, purpose, askedBy) >= PER_USER_MAX
                 || !mailboxQuota.getAsBoolean()) {
             return Optional.empty();
         }
@@ -68,9 +68,9 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
         return Optional.of(token);
     }
 
-    /// Locks the member first, so that concurrent requests see each other's tokens.
+    /// Locks the user first, so that concurrent requests see each other's tokens.
     private int countLocked(CustomerId customerId, Purpose purpose, AskedBy askedBy) {
-        jdbc.sql("select id from member where id = :customer for no key update")
+        jdbc.sql("select id from user_account where id = :customer for no key update")
                 .param("customer", customerId.value())
                 .query(_ -> {});
         var now = clock.instant();
@@ -90,7 +90,7 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                 .single();
     }
 
-    /// Whether staff have sent the member a link that is still valid.
+    /// Whether staff have sent the user a link that is still valid.
     boolean hasLinkFromStaff(CustomerId customerId, Purpose purpose) {
         return jdbc.sql(
                         """
@@ -120,7 +120,7 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
                 .optional();
     }
 
-    /// Invalidates all links of a member whose address or password has changed, or who has used a
+    /// Invalidates all links of a user whose address or password has changed, or who has used a
     /// login link.
     public void deleteAll(CustomerId customerId) {
         jdbc.sql("delete from email_token where customer_id = :customer")

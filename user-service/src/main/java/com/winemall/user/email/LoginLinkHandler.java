@@ -3,9 +3,9 @@ package com.winemall.user.email;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import com.winemall.user.session.SessionRepository;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -17,7 +17,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class LoginLinkHandler {
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final EmailTokenRepository tokens;
     private final AccessLinkSender links;
     private final ClaimAccountHandler claimAccount;
@@ -25,13 +25,13 @@ public class LoginLinkHandler {
     private final SessionRepository sessions;
 
     LoginLinkHandler(
-            MemberRepository members,
+            UserRepository users,
             EmailTokenRepository tokens,
             AccessLinkSender links,
             ClaimAccountHandler claimAccount,
             ConfirmEmailHandler confirmEmail,
             SessionRepository sessions) {
-        this.members = members;
+        this.users = users;
         this.tokens = tokens;
         this.links = links;
         this.claimAccount = claimAccount;
@@ -42,12 +42,12 @@ public class LoginLinkHandler {
     /// An account that a link must not open gets a password reset link, so that its owner does not
     /// wait in vain.
     public void send(EmailAddress email) {
-        members.findLockedByEmailKey(email.key())
-                .ifPresent(member -> {
-                    if (mayLogInByLink(member)) {
-                        links.sendLoginLink(member);
+        users.findLockedByEmailKey(email.key())
+                .ifPresent(user -> {
+                    if (mayLogInByLink(user)) {
+                        links.sendLoginLink(user);
                     } else {
-                        links.sendResetLink(member);
+                        links.sendResetLink(user);
                     }
                 });
     }
@@ -55,35 +55,35 @@ public class LoginLinkHandler {
     /// Redeems a link and ends all sessions, because a stranger may have checked out with this
     /// address (account pre-hijacking).
     ///
-    /// @return the locked member, for whom the caller opens a session in the same transaction
+    /// @return the locked user, for whom the caller opens a session in the same transaction
     @Transactional(propagation = Propagation.MANDATORY)
-    public Member redeem(Secret token) {
-        var member =
+    public User redeem(Secret token) {
+        var user =
                 tokens.find(token, Purpose.LOG_IN)
-                        .flatMap(link -> members.findLockedById(link.customerId()))
+                        .flatMap(link -> users.findLockedById(link.customerId()))
                         // Another request may have used the token before this one got the lock.
                         .filter(_ -> tokens.find(token, Purpose.LOG_IN).isPresent())
                         .filter(LoginLinkHandler::mayLogInByLink)
                         .orElseThrow(InvalidLinkException::new);
-        tokens.deleteAll(member.id());
-        sessions.endAllBut(null, member.id());
-        confirmOwner(member);
-        return member;
+        tokens.deleteAll(user.id());
+        sessions.endAllBut(null, user.id());
+        confirmOwner(user);
+        return user;
     }
 
-    private void confirmOwner(Member member) {
-        if (member.isUnclaimed()) {
-            member.markGuest();
-            claimAccount.claim(member, member.name(), null);
+    private void confirmOwner(User user) {
+        if (user.isUnclaimed()) {
+            user.markGuest();
+            claimAccount.claim(user, user.name(), null);
         } else {
-            confirmEmail.confirmIfFree(member);
+            confirmEmail.confirmIfFree(user);
         }
     }
 
-    private static boolean mayLogInByLink(Member member) {
-        return member.isGuest()
-                || (member.isUnclaimed()
-                        && !member.hasPassword()
-                        && member.role() == Role.CUSTOMER);
+    private static boolean mayLogInByLink(User user) {
+        return user.isGuest()
+                || (user.isUnclaimed()
+                        && !user.hasPassword()
+                        && user.role() == Role.CUSTOMER);
     }
 }

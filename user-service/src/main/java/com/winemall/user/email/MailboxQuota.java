@@ -3,7 +3,7 @@ package com.winemall.user.email;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.security.FixedWindowCounter;
-import com.winemall.user.member.EmailAddress;
+import com.winemall.user.users.EmailAddress;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 package com.winemall.user.email;
 
-import com.winemall.user.member.Member;
+import com.winemall.user.users.User;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
@@ -27,12 +27,12 @@ public class PasswordChangeService {
         this.tokens = tokens;
     }
 
-    /// @param member the locked member, which the caller saves afterwards
-    public void change(Member member, String newHash) {
-        recovery.recover(member);
-        member.changePassword(newHash);
-        passkeys.removeAll(member.id());
-        sessions.endAll(member.id(), member.version());
-        tokens.deleteAll(member.id());
+    /// @param user the locked user, which the caller saves afterwards
+    public void change(User user, String newHash) {
+        recovery.recover(user);
+        user.changePassword(newHash);
+        passkeys.removeAll(user.id());
+        sessions.endAll(user.id(), user.version());
+        tokens.deleteAll(user.id());
     }
 }

@@ -6,11 +6,11 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
-import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.MailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.password.PasswordLength;
@@ -30,14 +30,14 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Sets a new password for members who have forgotten theirs, by a link in a mail.
+/// Sets a new password for users who have forgotten theirs, by a link in a mail.
 @RestController
 @RequestMapping("/api/auth/password-resets")
 class ResetPasswordController {
 
     private static final Logger log = LoggerFactory.getLogger(ResetPasswordController.class);
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final EmailTokenRepository tokens;
     private final AccessLinkSender links;
     private final ClaimAccountHandler claimAccount;
@@ -48,7 +48,7 @@ class ResetPasswordController {
     private final TransactionOperations transaction;
 
     ResetPasswordController(
-            MemberRepository members,
+            UserRepository users,
             EmailTokenRepository tokens,
             AccessLinkSender links,
             ClaimAccountHandler claimAccount,
@@ -57,7 +57,7 @@ class ResetPasswordController {
             LoginAttemptLimiter attempts,
             PasswordChangeService passwordChanges,
             TransactionOperations transaction) {
-        this.members = members;
+        this.users = users;
         this.tokens = tokens;
         this.links = links;
         this.claimAccount = claimAccount;
@@ -82,19 +82,19 @@ class ResetPasswordController {
     void request(@Valid @RequestBody Forgotten body) {
         var email = new EmailAddress(body.email());
         transaction.executeWithoutResult(
-                _ -> members.findByEmailKey(email.key()).ifPresent(this::sendLink));
+                _ -> users.findByEmailKey(email.key()).ifPresent(this::sendLink));
     }
 
     /// An unclaimed account has never had a password, so it gets the link that claims it.
-    private void sendLink(Member member) {
-        if (member.isUnclaimed()) {
-            claimAccount.sendLink(member, AskedBy.VISITOR);
+    private void sendLink(User user) {
+        if (user.isUnclaimed()) {
+            claimAccount.sendLink(user, AskedBy.VISITOR);
         } else {
-            links.sendResetLink(member);
+            links.sendResetLink(user);
         }
     }
 
-    /// Sets the new password. This ends all of the member's logins, and lifts this client's wait
+    /// Sets the new password. This ends all of the user's logins, and lifts this client's wait
     /// after wrong passwords.
     ///
     /// @throws ProblemException `INVALID_LINK`
@@ -113,17 +113,17 @@ class ResetPasswordController {
         var hash = passwords.hash(body.password());
         transaction.executeWithoutResult(_ -> {
             attempts.reset(link.email(), ClientNetwork.of(request));
-            var member =
-                    members.findLockedById(link.customerId())
+            var user =
+                    users.findLockedById(link.customerId())
                             .orElseThrow(AccountDeletedException::new);
             // Another request may have used the token before this one got the lock.
             if (tokens.find(body.token(), Purpose.RESET_PASSWORD).isEmpty()) {
                 throw new InvalidLinkException();
             }
-            passwordChanges.change(member, hash);
-            members.saveAndFlush(member);
-            confirmEmail.confirmIfFree(member);
-            log.atInfo().addKeyValue("customerId", member.id()).log("password reset");
+            passwordChanges.change(user, hash);
+            users.saveAndFlush(user);
+            confirmEmail.confirmIfFree(user);
+            log.atInfo().addKeyValue("customerId", user.id()).log("password reset");
         });
     }
 

@@ -3,7 +3,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "consent",
-            "member",
+            "users",
             "passkey",
             "password",
             "secret",

@@ -28,41 +28,41 @@ public class OrderBottleRepository {
         this.clock = clock;
     }
 
-    /// Stores the bottles of these orders, unless fewer are stored already. The row of a member who
-    /// has left gets no member id.
+    /// Stores the bottles of these orders, unless fewer are stored already. The row of a user who
+    /// has left gets no user id.
     ///
     /// @param orders each order once
-    /// @return the members whose paid orders these are, ordered by id
+    /// @return the users whose paid orders these are, ordered by id
     List<UUID> lower(Collection<Row> orders) {
         return jdbc.sql(
                         """
                         with stored as (
-                            insert into order_bottles (order_id, member_id, bottles, noted_at)
-                            select order_id, member.id, bottles, :now
-                            from unnest(:orders::uuid[], :members::uuid[], :bottles::integer[])
-                                as news (order_id, member_id, bottles)
-                            left join member on member.id = news.member_id
+                            insert into order_bottles (order_id, user_id, bottles, noted_at)
+                            select order_id, user_account.id, bottles, :now
+                            from unnest(:orders::uuid[], :users::uuid[], :bottles::integer[])
+                                as news (order_id, user_id, bottles)
+                            left join user_account on user_account.id = news.user_id
                             order by order_id
                             on conflict (order_id) do update
-                            set member_id = coalesce(excluded.member_id, order_bottles.member_id),
+                            set user_id = coalesce(excluded.user_id, order_bottles.user_id),
                                 bottles = least(excluded.bottles, order_bottles.bottles)
-                            returning member_id)
-                        select distinct member_id
+                            returning user_id)
+                        select distinct user_id
                         from stored
-                        where member_id is not null
-                        order by member_id
+                        where user_id is not null
+                        order by user_id
                         """)
                 .param("now", utc(clock.instant()))
                 .param("orders", texts(orders, Row::orderId))
-                .param("members", texts(orders, Row::paidBy))
+                .param("users", texts(orders, Row::paidBy))
                 .param("bottles", texts(orders, it -> it.bottles().count()))
-                .query((row, _) -> row.getObject("member_id", UUID.class))
+                .query((row, _) -> row.getObject("user_id", UUID.class))
                 .list();
     }
 
     /// Stores the bottles of an order, also if fewer are stored.
     ///
-    /// @return the member whose paid order it is
+    /// @return the user whose paid order it is
     Optional<UUID> replace(Row order) {
         jdbc.sql("update order_bottles set bottles = :bottles where order_id = :order")
                 .param("order", order.orderId().value())
@@ -71,17 +71,17 @@ public class OrderBottleRepository {
         return lower(List.of(order)).stream().findAny();
     }
 
-    /// The member's oldest paid order that still has so many bottles.
-    public Optional<OrderId> withAtLeast(int bottles, UUID member) {
+    /// The user's oldest paid order that still has so many bottles.
+    public Optional<OrderId> withAtLeast(int bottles, UUID user) {
         return jdbc.sql(
                         """
                         select order_id
                         from order_bottles
-                        where member_id = :member and bottles >= :bottles
+                        where user_id = :user and bottles >= :bottles
                         order by order_id
                         limit 1
                         """)
-                .param("member", member)
+                .param("user", user)
                 .param("bottles", bottles)
                 .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
                 .optional();

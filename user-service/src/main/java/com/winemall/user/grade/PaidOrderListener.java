@@ -16,9 +16,9 @@ import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.starter.messaging.BatchListener;
 import com.winemall.tokens.Grade;
 import com.winemall.user.grade.OrderBottleRepository.Row;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Keeps the grade of members up to date. A member is VIP while a single paid order has at least
+/// Keeps the grade of users up to date. A user is VIP while a single paid order has at least
 /// 100 bottles that were not cancelled, refunded or charged back. Bottles of several orders are not
 /// added up.
 @Component
@@ -37,18 +37,18 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
 
     private static final Logger log = LoggerFactory.getLogger(PaidOrderListener.class);
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final OrderBottleRepository orders;
-    private final MemberEventPublisher events;
+    private final UserEventPublisher events;
     private final Clock clock;
 
     PaidOrderListener(
-            MemberRepository members,
+            UserRepository users,
             OrderBottleRepository orders,
-            MemberEventPublisher events,
+            UserEventPublisher events,
             Clock clock) {
         super(Topics.ORDER_EVENTS, "vip");
-        this.members = members;
+        this.users = users;
         this.orders = orders;
         this.events = events;
         this.clock = clock;
@@ -74,7 +74,7 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
         if (!news.isEmpty()) {
             // Sorted by id, so that two instances cannot deadlock.
             orders.lower(news.values())
-                    .forEach(id -> members.findLockedById(id).ifPresent(this::grade));
+                    .forEach(id -> users.findLockedById(id).ifPresent(this::grade));
         }
     }
 
@@ -87,7 +87,7 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
                                 order,
                                 paidBy,
                                 paidBy == null ? Bottles.NONE : new Bottles(Grade.VIP_BOTTLES_MIN)))
-                .flatMap(members::findLockedById)
+                .flatMap(users::findLockedById)
                 .ifPresent(this::grade);
     }
 
@@ -117,23 +117,23 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
         return paid.purchase().replaces() != null;
     }
 
-    private void grade(Member member) {
-        var order = orders.withAtLeast(Grade.VIP_BOTTLES_MIN, member.id().value());
-        if (order.isPresent() && member.changeGrade(Grade.VIP)) {
-            store(member, order.get());
-        } else if (order.isEmpty() && member.changeGrade(Grade.STANDARD)) {
-            members.saveAndFlush(member);
-            log.atInfo().addKeyValue("customerId", member.id()).log("member is no longer VIP");
+    private void grade(User user) {
+        var order = orders.withAtLeast(Grade.VIP_BOTTLES_MIN, user.id().value());
+        if (order.isPresent() && user.changeGrade(Grade.VIP)) {
+            store(user, order.get());
+        } else if (order.isEmpty() && user.changeGrade(Grade.STANDARD)) {
+            users.saveAndFlush(user);
+            log.atInfo().addKeyValue("customerId", user.id()).log("user is no longer VIP");
         }
     }
 
-    private void store(Member member, OrderId order) {
-        members.saveAndFlush(member);
+    private void store(User user, OrderId order) {
+        users.saveAndFlush(user);
         events.publish(
-                new CustomerBecameVip(member.id(), member.version(), order, clock.instant()));
+                new CustomerBecameVip(user.id(), user.version(), order, clock.instant()));
         log.atInfo()
-                .addKeyValue("customerId", member.id())
+                .addKeyValue("customerId", user.id())
                 .addKeyValue("orderId", order)
-                .log("member became VIP");
+                .log("user became VIP");
     }
 }

@@ -1,5 +1,5 @@
-/// The grade of members, which follows from their paid orders.
-@ApplicationModule(allowedDependencies = {"member"})
+/// The grade of users, which follows from their paid orders.
+@ApplicationModule(allowedDependencies = {"users"})
 @NullMarked
 package com.winemall.user.grade;
 

@@ -6,7 +6,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.group.CustomerGroupService.CustomerGroup;
-import com.winemall.user.member.PersonName;
+import com.winemall.user.users.PersonName;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -94,7 +94,7 @@ class CustomerGroupController {
             summary = "Delete a customer group",
             description =
                     """
-                    Member accounts are kept. A sale tier that refers to the deleted group matches
+                    User accounts are kept. A sale tier that refers to the deleted group matches
                     no customers.
                     """)
     @RolesAllowed("ADMIN")

@@ -5,10 +5,10 @@ import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.PersonName;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.PersonName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// The groups, and changes of their members. A member's row lists its groups, and each change is
+/// The groups, and changes of their members. A user's row lists its groups, and each change is
 /// published, so that notification-service knows who is in a group.
 @Component
 @Transactional
@@ -31,22 +31,22 @@ public class CustomerGroupService {
     /// The longest name of a group, in characters.
     public static final int NAME_LENGTH_MAX = 60;
 
-    private static final int MEMBERS_PER_QUERY = 1_000;
+    private static final int USERS_PER_QUERY = 1_000;
 
     private final GroupDefinitionRepository definitions;
-    private final MemberRepository members;
-    private final MemberEventPublisher events;
+    private final UserRepository users;
+    private final UserEventPublisher events;
     private final JdbcClient jdbc;
     private final IdGenerator ids;
 
     CustomerGroupService(
             GroupDefinitionRepository definitions,
-            MemberRepository members,
-            MemberEventPublisher events,
+            UserRepository users,
+            UserEventPublisher events,
             JdbcClient jdbc,
             IdGenerator ids) {
         this.definitions = definitions;
-        this.members = members;
+        this.users = users;
         this.events = events;
         this.jdbc = jdbc;
         this.ids = ids;
@@ -56,8 +56,8 @@ public class CustomerGroupService {
         return name.length() <= NAME_LENGTH_MAX && PersonName.Validator.isPrintable(name);
     }
 
-    /// Blocks changes of groups by other transactions until this one ends, so that no member joins
-    /// a group that is being deleted. Call it before locking members.
+    /// Blocks changes of groups by other transactions until this one ends, so that no user joins
+    /// a group that is being deleted. Call it before locking users.
     public void lock() {
         jdbc.sql("select pg_advisory_xact_lock(hashtext('customer groups'))").query(_ -> {});
     }
@@ -66,13 +66,13 @@ public class CustomerGroupService {
     List<CustomerGroup> all() {
         return jdbc.sql(
                         """
-                        select customer_group.id, customer_group.name, count(member.id) as members,
+                        select customer_group.id, customer_group.name, count(user_account.id) as members,
                                count(*) filter (where %s) as consenting
                         from customer_group
-                        left join member on group_ids <> '{}' and group_ids @> array[customer_group.id]
+                        left join user_account on group_ids <> '{}' and group_ids @> array[customer_group.id]
                         group by customer_group.id order by lower(customer_group.name)
                         """
-                                .formatted(MemberRepository.CONSENTS_TO_MARKETING))
+                                .formatted(UserRepository.CONSENTS_TO_MARKETING))
                 .query(RecordMapper.of(CustomerGroup.class))
                 .list();
     }
@@ -121,7 +121,7 @@ public class CustomerGroupService {
         definitions.findOneById(group.value()).ifPresent(definitions::delete);
     }
 
-    /// Ignores ids that no member has. The caller must hold the [#lock].
+    /// Ignores ids that no user has. The caller must hold the [#lock].
     ///
     /// @throws ProblemException `TOO_MANY_GROUPS`
     void changeMembers(CustomerGroupId group, Set<UUID> joining, Set<UUID> leaving) {
@@ -130,33 +130,33 @@ public class CustomerGroupService {
                 Stream.concat(joining.stream(), leaving.stream())
                         .distinct()
                         .sorted(Comparator.comparing(UUID::toString));
-        List<Member> changed = new ArrayList<>();
-        for (var some : sorted.gather(Gatherers.windowFixed(MEMBERS_PER_QUERY)).toList()) {
-            for (var member : members.findLockedByIdInOrderById(some)) {
-                if (joining.contains(member.getId()) ? join(member, group) : member.leave(group)) {
-                    changed.add(member);
+        List<User> changed = new ArrayList<>();
+        for (var some : sorted.gather(Gatherers.windowFixed(USERS_PER_QUERY)).toList()) {
+            for (var user : users.findLockedByIdInOrderById(some)) {
+                if (joining.contains(user.getId()) ? join(user, group) : user.leave(group)) {
+                    changed.add(user);
                 }
             }
         }
-        members.saveAllAndFlush(changed);
+        users.saveAllAndFlush(changed);
         events.publishChanges(changed);
     }
 
-    private static boolean join(Member member, CustomerGroupId group) {
-        if (!member.canJoin(group)) {
+    private static boolean join(User user, CustomerGroupId group) {
+        if (!user.canJoin(group)) {
             throw new ProblemException(
                     UserProblem.TOO_MANY_GROUPS,
                     "The customer %s is already in %d groups"
-                            .formatted(member.id(), Member.GROUPS_MAX));
+                            .formatted(user.id(), User.GROUPS_MAX));
         }
-        return member.join(group);
+        return user.join(group);
     }
 
     /// Returns the members of a group, ordered by name.
     public List<GroupMember> membersOf(CustomerGroupId group) {
         return jdbc.sql(
                         """
-                        select id, email, name from member
+                        select id, email, name from user_account
                         where group_ids <> '{}' and group_ids @> array[:group] order by name, id
                         """)
                 .param("group", group.value())

@@ -6,7 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.UUID;
 
-/// A group of customers. Its members are not stored here: each member's row lists its groups.
+/// A group of customers. Its members are not stored here: each user's row lists its groups.
 @Entity
 @Table(name = "customer_group")
 public final class GroupDefinition extends EntityWithAssignedId<UUID> {

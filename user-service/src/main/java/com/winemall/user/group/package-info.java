@@ -1,5 +1,5 @@
 /// The merchant's groups of customers.
-@ApplicationModule(allowedDependencies = {"member"})
+@ApplicationModule(allowedDependencies = {"users"})
 @NullMarked
 package com.winemall.user.group;
 

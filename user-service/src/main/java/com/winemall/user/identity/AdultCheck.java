@@ -7,14 +7,14 @@ import java.util.Map;
 /// An agency that identifies people by their phone or a certificate.
 public interface AdultCheck {
 
-    /// Returns the parameters that the member's browser needs to open the agency's window. They are
+    /// Returns the parameters that the user's browser needs to open the agency's window. They are
     /// empty for the simulator, where a page of the shop replaces that window.
-    Map<String, String> window(CustomerId member);
+    Map<String, String> window(CustomerId user);
 
     /// Answers within seconds.
     ///
-    /// @param token the token that the agency gave the member's browser
-    Answer identify(CustomerId member, String token);
+    /// @param token the token that the agency gave the user's browser
+    Answer identify(CustomerId user, String token);
 
     /// Tests the connection to the agency and the shop's key, without identifying a person.
     ProviderStatus probe();
@@ -25,7 +25,7 @@ public interface AdultCheck {
         ///   Korea that is the CI (connecting information), not the site-specific DI
         record Identified(String person, int yearOfBirth) implements Answer {}
 
-        /// The agency does not know the token, or gave it to another member.
+        /// The agency does not know the token, or gave it to another user.
         record UnknownToken() implements Answer {}
 
         /// The person used a certificate that does not reveal their identity. Another certificate

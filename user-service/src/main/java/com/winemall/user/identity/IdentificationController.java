@@ -8,7 +8,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.consent.MarketingConsentService;
-import com.winemall.user.member.AccountDeletedException;
+import com.winemall.user.users.AccountDeletedException;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Identifies members as adults. The birth date is not kept.
+/// Identifies users as adults. The birth date is not kept.
 @RestController
 class IdentificationController {
 
@@ -44,7 +44,7 @@ class IdentificationController {
         this.clock = clock;
     }
 
-    /// How the member's browser opens the agency's window.
+    /// How the user's browser opens the agency's window.
     @Operation(
             summary = "Start age verification",
             description =

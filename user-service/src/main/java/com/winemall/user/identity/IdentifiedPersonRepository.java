@@ -5,9 +5,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import com.winemall.user.token.AccessTokenIssuer;
@@ -33,47 +33,47 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(IdentifiedPersonRepository.class);
 
-    private final MemberEventPublisher events;
+    private final UserEventPublisher events;
     private final JdbcClient jdbc;
-    private final MemberRepository members;
+    private final UserRepository users;
     private final ServiceSecret secret;
     private final Clock clock;
 
     IdentifiedPersonRepository(
-            MemberEventPublisher events,
+            UserEventPublisher events,
             JdbcClient jdbc,
-            MemberRepository members,
+            UserRepository users,
             ServiceSecret secret,
             Clock clock) {
         this.events = events;
         this.jdbc = jdbc;
-        this.members = members;
+        this.users = users;
         this.secret = secret;
         this.clock = clock;
     }
 
-    /// Records that a member is this person, and an adult.
+    /// Records that a user is this person, and an adult.
     ///
     /// @return empty if the account has been deleted
     @Transactional
-    Optional<Member> identify(CustomerId id, String person) {
-        return members.findLockedById(id.value()).map(member -> identifyLocked(member, person));
+    Optional<User> identify(CustomerId id, String person) {
+        return users.findLockedById(id.value()).map(user -> identifyLocked(user, person));
     }
 
-    private Member identifyLocked(Member member, String person) {
-        if (!member.isIdentified()) {
+    private User identifyLocked(User user, String person) {
+        if (!user.isIdentified()) {
             var hash = secret.hmac(Purpose.IDENTITIES, person);
-            boolean wasMinor = member.isKnownMinor();
-            member.identifyAsAdult(hash, changeAccount(hash));
-            members.saveAndFlush(member);
+            boolean wasMinor = user.isKnownMinor();
+            user.identifyAsAdult(hash, changeAccount(hash));
+            users.saveAndFlush(user);
             if (wasMinor) {
-                events.publishChange(member);
+                events.publishChange(user);
             }
             log.atInfo()
-                    .addKeyValue("customerId", member.id())
-                    .log("member identified as an adult");
+                    .addKeyValue("customerId", user.id())
+                    .log("user identified as an adult");
         }
-        return member;
+        return user;
     }
 
     /// Makes the account about to be identified the person's current one.
@@ -98,7 +98,7 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
         var change = clock.instant().plus(AccessTokenIssuer.LIFETIME);
         jdbc.sql(
                         """
-                        update member
+                        update user_account
                         set period_until = :change, version = version + 1
                         where identity_hash = :hash and period_until is null
                         """)
@@ -125,7 +125,7 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
                             select identity_hash
                             from person
                             where left_at is null
-                              and not exists (select from member where member.identity_hash = person.identity_hash)
+                              and not exists (select from user_account where user_account.identity_hash = person.identity_hash)
                             limit :max
                             for update skip locked))
                         """)

@@ -25,8 +25,8 @@ import org.springframework.web.client.RestClientException;
 
 /// Identity verification (본인인증) by PortOne: by phone or certificate, as the tax service demands.
 ///
-/// The id of a verification is the member's id without hyphens, followed by 8 more digits. So one
-/// member cannot use another member's verification. KCP allows ids of at most 40 letters and
+/// The id of a verification is the user's id without hyphens, followed by 8 more digits. So one
+/// user cannot use another user's verification. KCP allows ids of at most 40 letters and
 /// digits.
 @Component
 @ConditionalOnProperty(name = Providers.IDENTIFICATION, havingValue = "PORTONE")
@@ -76,9 +76,9 @@ class PortOneAdultCheckClient implements AdultCheck {
     }
 
     @Override
-    public Map<String, String> window(CustomerId member) {
+    public Map<String, String> window(CustomerId user) {
         var id = ids.next().toString();
-        var verificationId = prefix(member) + id.substring(id.length() - DIGITS);
+        var verificationId = prefix(user) + id.substring(id.length() - DIGITS);
         return Map.of(
                 "provider", "PORTONE",
                 "storeId", storeId,
@@ -86,13 +86,13 @@ class PortOneAdultCheckClient implements AdultCheck {
                 "identityVerificationId", verificationId);
     }
 
-    private static String prefix(CustomerId member) {
-        return member.toString().replace("-", "");
+    private static String prefix(CustomerId user) {
+        return user.toString().replace("-", "");
     }
 
     @Override
-    public Answer identify(CustomerId member, String token) {
-        if (!token.startsWith(prefix(member))) {
+    public Answer identify(CustomerId user, String token) {
+        if (!token.startsWith(prefix(user))) {
             return new Answer.UnknownToken();
         }
         try {

@@ -28,7 +28,7 @@ class SimulatedAdultCheck implements AdultCheck {
     }
 
     @Override
-    public Map<String, String> window(CustomerId member) {
+    public Map<String, String> window(CustomerId user) {
         return Map.of();
     }
 
@@ -39,7 +39,7 @@ class SimulatedAdultCheck implements AdultCheck {
     }
 
     @Override
-    public Answer identify(CustomerId member, String token) {
+    public Answer identify(CustomerId user, String token) {
         int youngest = ageLimit.latestYearOfBirth(clock.instant());
         if (token.equals(ADULT)) {
             return new Answer.Identified(ids.next().toString(), youngest);

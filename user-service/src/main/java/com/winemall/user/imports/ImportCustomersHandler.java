@@ -5,14 +5,14 @@ import com.winemall.contracts.Language;
 import com.winemall.tokens.Role;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.group.CustomerGroupService;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.EmailTakenException;
-import com.winemall.user.member.FormerMailboxRepository;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.NewMember;
-import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.EmailTakenException;
+import com.winemall.user.users.FormerMailboxRepository;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.NewUser;
+import com.winemall.user.users.RegisterUsersHandler;
 import com.winemall.user.password.PasswordHasher;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -37,28 +37,28 @@ class ImportCustomersHandler {
     private static final int ROWS_PER_BATCH = 500;
     private static final int NAME_LENGTH_MAX = 100;
 
-    private final MemberRepository members;
-    private final RegisterMembersHandler registerMembers;
+    private final UserRepository users;
+    private final RegisterUsersHandler registerUsers;
     private final CustomerGroupService groups;
     private final MarketingConsentService consents;
     private final FormerMailboxRepository formerMailboxes;
-    private final MemberEventPublisher events;
+    private final UserEventPublisher events;
     private final PasswordHasher passwords;
     private final TransactionOperations transaction;
     private final Clock clock;
 
     ImportCustomersHandler(
-            MemberRepository members,
-            RegisterMembersHandler registerMembers,
+            UserRepository users,
+            RegisterUsersHandler registerUsers,
             CustomerGroupService groups,
             MarketingConsentService consents,
             FormerMailboxRepository formerMailboxes,
-            MemberEventPublisher events,
+            UserEventPublisher events,
             PasswordHasher passwords,
             TransactionOperations transaction,
             Clock clock) {
-        this.members = members;
-        this.registerMembers = registerMembers;
+        this.users = users;
+        this.registerUsers = registerUsers;
         this.groups = groups;
         this.consents = consents;
         this.formerMailboxes = formerMailboxes;
@@ -105,26 +105,26 @@ class ImportCustomersHandler {
         private final Options options;
         private final ImportReport report = new ImportReport();
         private final RowRules rules = new RowRules(clock.instant(), report);
-        private final Map<String, Member> existing = new HashMap<>();
+        private final Map<String, User> existing = new HashMap<>();
         private final Set<EmailAddress> former;
-        private final Map<String, Member> byConfirmedMailbox = new HashMap<>();
+        private final Map<String, User> byConfirmedMailbox = new HashMap<>();
         private final Map<String, CustomerGroupId> groupIds = new HashMap<>();
-        private final List<Member> added = new ArrayList<>();
-        private final Set<Member> changed = new LinkedHashSet<>();
-        private final Set<Member> decided = new LinkedHashSet<>();
+        private final List<User> added = new ArrayList<>();
+        private final Set<User> changed = new LinkedHashSet<>();
+        private final Set<User> decided = new LinkedHashSet<>();
 
         Batch(List<CustomerRow> rows, Options options) {
             this.options = options;
             var emails = rows.stream().map(CustomerRow::email).toList();
             var found =
-                    members.findLockedByEmailKeyInOrConfirmedMailboxInOrderById(
+                    users.findLockedByEmailKeyInOrConfirmedMailboxInOrderById(
                             emails.stream().map(EmailAddress::key).toList(),
                             emails.stream().map(EmailAddress::mailbox).toList());
-            for (var member : found) {
-                var email = new EmailAddress(member.email());
-                existing.put(email.key(), member);
-                if (member.emailConfirmed()) {
-                    byConfirmedMailbox.put(email.mailbox(), member);
+            for (var user : found) {
+                var email = new EmailAddress(user.email());
+                existing.put(email.key(), user);
+                if (user.emailConfirmed()) {
+                    byConfirmedMailbox.put(email.mailbox(), user);
                 }
             }
             former = formerMailboxes.among(emails);
@@ -139,32 +139,32 @@ class ImportCustomersHandler {
                         row, known == null ? byConfirmedMailbox.get(row.email().mailbox()) : known);
                 return;
             }
-            var member = known == null ? newAccount(row) : known;
-            boolean hasChanged = rules.applyProfile(row, member, groupsOf(row));
-            if (rules.applyRefusal(row, member) || rules.applyConsent(row, member)) {
-                decided.add(member);
+            var user = known == null ? newAccount(row) : known;
+            boolean hasChanged = rules.applyProfile(row, user, groupsOf(row));
+            if (rules.applyRefusal(row, user) || rules.applyConsent(row, user)) {
+                decided.add(user);
                 hasChanged = true;
             }
             if (known == null) {
-                added.add(member);
+                added.add(user);
                 report.added++;
             } else if (hasChanged) {
-                changed.add(member);
+                changed.add(user);
                 report.updated++;
             } else {
                 report.unchanged++;
             }
         }
 
-        private void applyOnlyRefusal(CustomerRow row, @Nullable Member member) {
-            if (member != null && rules.applyRefusal(row, member)) {
-                decided.add(member);
-                changed.add(member);
+        private void applyOnlyRefusal(CustomerRow row, @Nullable User user) {
+            if (user != null && rules.applyRefusal(row, user)) {
+                decided.add(user);
+                changed.add(user);
                 report.updated++;
             }
         }
 
-        private @Nullable Remark obstacle(CustomerRow row, @Nullable Member known) {
+        private @Nullable Remark obstacle(CustomerRow row, @Nullable User known) {
             if (known != null) {
                 return known.emailConfirmed() || known.isUnclaimed() ? null : Remark.NOT_CONFIRMED;
             }
@@ -176,11 +176,11 @@ class ImportCustomersHandler {
 
         /// The account is named by its address until the row gives it a name. Mails do not greet a
         /// customer by such a name.
-        private Member newAccount(CustomerRow row) {
+        private User newAccount(CustomerRow row) {
             var address = row.email().value();
             var name = address.substring(0, Math.min(address.length(), NAME_LENGTH_MAX));
-            return registerMembers.imported(
-                    new NewMember(
+            return registerUsers.imported(
+                    new NewUser(
                                     row.email(),
                                     name,
                                     passwords.none(),
@@ -200,8 +200,8 @@ class ImportCustomersHandler {
         }
 
         void store() {
-            registerMembers.add(added);
-            members.saveAllAndFlush(changed);
+            registerUsers.add(added);
+            users.saveAllAndFlush(changed);
             events.publishChanges(List.copyOf(changed));
             consents.record(List.copyOf(decided));
         }

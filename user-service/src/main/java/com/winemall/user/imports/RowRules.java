@@ -1,9 +1,9 @@
 package com.winemall.user.imports;
 
 import com.winemall.contracts.CustomerGroupId;
-import com.winemall.user.member.MarketingChoice;
-import com.winemall.user.member.MarketingChoice.Source;
-import com.winemall.user.member.Member;
+import com.winemall.user.users.MarketingChoice;
+import com.winemall.user.users.MarketingChoice.Source;
+import com.winemall.user.users.User;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -21,53 +21,53 @@ record RowRules(Instant now, ImportReport report) {
     /// says.
     private static final Duration DATE_MARGIN = Duration.ofDays(1);
 
-    /// @return whether the member has changed
-    boolean applyProfile(CustomerRow row, Member member, List<CustomerGroupId> groups) {
+    /// @return whether the user has changed
+    boolean applyProfile(CustomerRow row, User user, List<CustomerGroupId> groups) {
         boolean changed =
-                member.isUnclaimed()
-                        && member.changeProfile(
-                                Objects.requireNonNullElse(row.name(), member.name()),
-                                Objects.requireNonNullElse(row.language(), member.locale()));
-        changed |= join(row, member, groups);
-        changed |= addNote(row, member);
+                user.isUnclaimed()
+                        && user.changeProfile(
+                                Objects.requireNonNullElse(row.name(), user.name()),
+                                Objects.requireNonNullElse(row.language(), user.locale()));
+        changed |= join(row, user, groups);
+        changed |= addNote(row, user);
         return changed;
     }
 
-    private boolean join(CustomerRow row, Member member, List<CustomerGroupId> groups) {
+    private boolean join(CustomerRow row, User user, List<CustomerGroupId> groups) {
         boolean changed = false;
         for (var group : groups) {
-            changed |= member.canJoin(group) && member.join(group);
+            changed |= user.canJoin(group) && user.join(group);
         }
-        if (!member.groups().containsAll(groups)) {
+        if (!user.groups().containsAll(groups)) {
             report.remark(Remark.GROUP_LEFT_OUT, row);
         }
         return changed;
     }
 
-    private boolean addNote(CustomerRow row, Member member) {
-        var before = Objects.requireNonNullElse(member.note(), "");
+    private boolean addNote(CustomerRow row, User user) {
+        var before = Objects.requireNonNullElse(user.note(), "");
         if (before.contains(row.note())) {
             return false;
         }
         var note = (before + "\n" + row.note()).strip();
-        if (note.length() > Member.NOTE_LENGTH_MAX) {
+        if (note.length() > User.NOTE_LENGTH_MAX) {
             report.remark(Remark.NOTE_LEFT_OUT, row);
             return false;
         }
-        member.changeNote(note);
+        user.changeNote(note);
         return true;
     }
 
     /// A refusal ends every consent, except one that the customer has given in the shop afterwards.
-    /// An answer that is not understood may be a refusal, so it ends a consent, too. For a member
+    /// An answer that is not understood may be a refusal, so it ends a consent, too. For a user
     /// without a consent it is not stored, so that the corrected file can still bring one.
     ///
-    /// @return whether the member has a new decision
-    boolean applyRefusal(CustomerRow row, Member member) {
-        var before = member.marketing();
+    /// @return whether the user has a new decision
+    boolean applyRefusal(CustomerRow row, User user) {
+        var before = user.marketing();
         boolean refuses = before == null ? row.refuses() : before.agreed() && ends(before, row);
         if (refuses) {
-            member.decide(new MarketingChoice(false, now, Source.IMPORT));
+            user.decide(new MarketingChoice(false, now, Source.IMPORT));
         }
         return refuses;
     }
@@ -93,22 +93,22 @@ record RowRules(Instant now, ImportReport report) {
                 && consent.decidedAt().isAfter(refusedAt.plus(DATE_MARGIN));
     }
 
-    /// A file's consent counts only as a member's first decision, so the order of files does not
+    /// A file's consent counts only as a user's first decision, so the order of files does not
     /// matter.
     ///
-    /// @return whether the member has a new decision
-    boolean applyConsent(CustomerRow row, Member member) {
+    /// @return whether the user has a new decision
+    boolean applyConsent(CustomerRow row, User user) {
         var consentAt = row.consentAt();
-        if (consentAt == null || member.agreesToMarketing()) {
+        if (consentAt == null || user.agreesToMarketing()) {
             return false;
         }
-        if (member.marketing() != null) {
+        if (user.marketing() != null) {
             report.remark(Remark.DECIDED_SINCE, row);
             return false;
         }
-        member.decide(new MarketingChoice(true, consentAt, Source.IMPORT));
+        user.decide(new MarketingChoice(true, consentAt, Source.IMPORT));
         if (row.statement() != null) {
-            member.keepConsentStatement(row.statement());
+            user.keepConsentStatement(row.statement());
         }
         report.consents++;
         if (consentAt.atOffset(ZoneOffset.UTC).plusYears(RENEWAL_YEARS).toInstant().isBefore(now)) {

@@ -1,5 +1,5 @@
 /// The import of the merchant's customers from a file (ADR 66).
-@ApplicationModule(allowedDependencies = {"consent", "group", "member", "password"})
+@ApplicationModule(allowedDependencies = {"consent", "group", "users", "password"})
 @NullMarked
 package com.winemall.user.imports;
 

@@ -6,11 +6,11 @@ import com.winemall.settings.Languages;
 import com.winemall.settings.LocalMall;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.NewMember;
-import com.winemall.user.member.RegisterMembersHandler;
-import com.winemall.user.member.ShopLanguage;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.User;
+import com.winemall.user.users.NewUser;
+import com.winemall.user.users.RegisterUsersHandler;
+import com.winemall.user.users.ShopLanguage;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.SessionRepository;
@@ -38,69 +38,69 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Creates thousands of members with logins for load tests. They share one random password, which
+/// Creates thousands of users with logins for load tests. They share one random password, which
 /// is hashed once. The gateway has no route to it.
 @RestController
 @Profile(LocalMall.PROFILE)
 class LoadTestController {
 
     private static final Duration TOKEN_LIFETIME = Duration.ofHours(1);
-    private static final int MEMBERS_PER_TRANSACTION = 500;
+    private static final int USERS_PER_TRANSACTION = 500;
 
-    private final RegisterMembersHandler registerMembers;
+    private final RegisterUsersHandler registerUsers;
     private final AccessTokenIssuer accessTokens;
     private final PasswordHasher passwords;
     private final SessionRepository sessions;
     private final TransactionOperations transaction;
 
     LoadTestController(
-            RegisterMembersHandler registerMembers,
+            RegisterUsersHandler registerUsers,
             AccessTokenIssuer accessTokens,
             PasswordHasher passwords,
             SessionRepository sessions,
             TransactionOperations transaction) {
         this.sessions = sessions;
         this.transaction = transaction;
-        this.registerMembers = registerMembers;
+        this.registerUsers = registerUsers;
         this.accessTokens = accessTokens;
         this.passwords = passwords;
     }
 
     @RolesAllowed("ADMIN")
-    @PostMapping("/local/members")
+    @PostMapping("/local/users")
     @ResponseStatus(HttpStatus.CREATED)
     List<Customer> create(@Valid @RequestBody Wanted wanted) {
         var suffix = HexFormat.of().formatHex(KeyGenerators.secureRandom(5).generateKey());
         var password = RandomToken.next();
         var passwordHash = passwords.hash(password);
-        var members =
+        var users =
                 IntStream.rangeClosed(1, wanted.count())
-                        .mapToObj(number -> member(wanted, number, suffix, passwordHash))
-                        .gather(Gatherers.windowFixed(MEMBERS_PER_TRANSACTION))
-                        .flatMap(some -> registerMembers.handle(some).stream())
+                        .mapToObj(number -> user(wanted, number, suffix, passwordHash))
+                        .gather(Gatherers.windowFixed(USERS_PER_TRANSACTION))
+                        .flatMap(some -> registerUsers.handle(some).stream())
                         .toList();
         var refreshTokens =
                 logIn(
-                        members.stream()
+                        users.stream()
                                 .limit(Objects.requireNonNullElse(wanted.logins(), 0))
                                 .toList());
         // The stream is parallel, because signing each access token takes a millisecond.
-        return members.parallelStream()
-                .map(member -> customer(member, password, refreshTokens.get(member.id())))
+        return users.parallelStream()
+                .map(user -> customer(user, password, refreshTokens.get(user.id())))
                 .toList();
     }
 
-    private Map<CustomerId, Secret> logIn(List<Member> members) {
+    private Map<CustomerId, Secret> logIn(List<User> users) {
         return transaction.execute(_ ->
-                members.stream()
+                users.stream()
                         .collect(
                                 Collectors.toMap(
-                                        Member::id,
+                                        User::id,
                                         it -> sessions.open(it.id(), null).refreshToken())));
     }
 
-    private static NewMember member(Wanted wanted, int number, String suffix, String passwordHash) {
-        return new NewMember(
+    private static NewUser user(Wanted wanted, int number, String suffix, String passwordHash) {
+        return new NewUser(
                 new EmailAddress("customer-%d-%s@example.test".formatted(number, suffix)),
                 Objects.requireNonNullElse(wanted.name(), "Customer " + number),
                 passwordHash,
@@ -110,14 +110,14 @@ class LoadTestController {
                 true);
     }
 
-    private Customer customer(Member member, Secret password, @Nullable Secret refreshToken) {
+    private Customer customer(User user, Secret password, @Nullable Secret refreshToken) {
         return new Customer(
-                member.id(),
-                member.email(),
-                member.name(),
+                user.id(),
+                user.email(),
+                user.name(),
                 password,
                 refreshToken,
-                accessTokens.issue(member, member.role(), TOKEN_LIFETIME).value());
+                accessTokens.issue(user, user.role(), TOKEN_LIFETIME).value());
     }
 
     /// @param logins how many of them, from the first, also get a refresh token

@@ -3,9 +3,9 @@ package com.winemall.user.login;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.user.member.AccountBlockedException;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.PasswordVerifier;
+import com.winemall.user.users.AccountBlockedException;
+import com.winemall.user.users.User;
+import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.secondfactor.SecondFactorService;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
@@ -44,41 +44,41 @@ class LoginHandler {
         var verified = verifier.verify(credentials.email(), credentials.password(), client);
         boolean hasShownCode =
                 credentials.code() != null
-                        && secondFactors.verify(verified.member(), credentials.code());
+                        && secondFactors.verify(verified.user(), credentials.code());
         return transaction.execute(_ -> {
-            var member = verifier.lock(verified);
+            var user = verifier.lock(verified);
             if (!hasShownCode) {
                 // This check needs the lock, because a second factor may just have been set up.
-                secondFactors.verify(member, null);
+                secondFactors.verify(user, null);
             }
-            return tokens(member, open(member, null, "password"));
+            return tokens(user, open(user, null, "password"));
         });
     }
 
-    /// @param member the locked member
-    TokenPair loginFrom(String provider, Member member) {
-        var session = open(AccountBlockedException.check(member), provider, provider);
-        return pair(accessTokens.issueAfterProviderLogin(member, session), session.refreshToken());
+    /// @param user the locked user
+    TokenPair loginFrom(String provider, User user) {
+        var session = open(AccountBlockedException.check(user), provider, provider);
+        return pair(accessTokens.issueAfterProviderLogin(user, session), session.refreshToken());
     }
 
-    /// @param member the locked member
-    /// @param method how the member was authenticated, for the security log
-    TokenPair loginWith(String method, Member member) {
-        return tokens(member, open(AccountBlockedException.check(member), null, method));
+    /// @param user the locked user
+    /// @param method how the user was authenticated, for the security log
+    TokenPair loginWith(String method, User user) {
+        return tokens(user, open(AccountBlockedException.check(user), null, method));
     }
 
-    private Session open(Member member, @Nullable String provider, String with) {
-        var session = sessions.open(member.id(), provider);
-        SecurityLog.about(member.id())
+    private Session open(User user, @Nullable String provider, String with) {
+        var session = sessions.open(user.id(), provider);
+        SecurityLog.about(user.id())
                 .addKeyValue("loginId", session.id())
-                .addKeyValue("role", member.role())
+                .addKeyValue("role", user.role())
                 .addKeyValue("with", with)
-                .log("member logged in");
+                .log("user logged in");
         return session;
     }
 
-    TokenPair tokens(Member member, Session session) {
-        var accessToken = accessTokens.issue(member, secondFactors.roleOf(member), session);
+    TokenPair tokens(User user, Session session) {
+        var accessToken = accessTokens.issue(user, secondFactors.roleOf(user), session);
         return pair(accessToken, session.refreshToken());
     }
 

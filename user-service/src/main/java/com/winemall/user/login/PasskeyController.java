@@ -6,7 +6,7 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Revocation;
-import com.winemall.user.member.Reauthentication;
+import com.winemall.user.users.Reauthentication;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.PasskeyRepository;
@@ -135,11 +135,11 @@ class PasskeyController {
             @AuthenticationPrincipal Jwt token,
             @Valid @RequestBody PasskeyProof body,
             HttpServletRequest request) {
-        var member = reauthentication.require(caller, token, body.password(), request);
+        var user = reauthentication.require(caller, token, body.password(), request);
         return new PasskeyOptions(
-                handler.challengeToAdd(member, body.code()),
+                handler.challengeToAdd(user, body.code()),
                 relyingParty.id(),
-                RelyingParty.userHandle(member.id()),
+                RelyingParty.userHandle(user.id()),
                 RelyingParty.ALGORITHMS);
     }
 
@@ -185,8 +185,8 @@ class PasskeyController {
             @PathVariable UUID id,
             @Valid @RequestBody PasskeyRemoval body,
             HttpServletRequest request) {
-        var member = reauthentication.require(caller, token, body.password(), request);
-        if (!handler.remove(member.id(), id, token.getClaimAsString(Revocation.LOGIN_CLAIM))) {
+        var user = reauthentication.require(caller, token, body.password(), request);
+        if (!handler.remove(user.id(), id, token.getClaimAsString(Revocation.LOGIN_CLAIM))) {
             throw new ProblemException(
                     CommonProblem.NOT_FOUND, "You have no passkey with the id " + id);
         }

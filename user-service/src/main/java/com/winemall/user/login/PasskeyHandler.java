@@ -8,11 +8,11 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.UserProblem;
 import com.winemall.user.login.LoginHandler.TokenPair;
-import com.winemall.user.member.AccountBlockedException;
-import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.AccountBlockedException;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.PasskeyChallengeService;
@@ -39,27 +39,27 @@ class PasskeyHandler {
     private final PasskeyRepository passkeys;
     private final PasskeyChallengeService challenges;
     private final RelyingParty relyingParty;
-    private final MemberRepository members;
+    private final UserRepository users;
     private final SecondFactorService secondFactors;
     private final SessionRepository sessions;
     private final LoginHandler logins;
-    private final MemberEventPublisher events;
+    private final UserEventPublisher events;
     private final TransactionOperations transaction;
 
     PasskeyHandler(
             PasskeyRepository passkeys,
             PasskeyChallengeService challenges,
             RelyingParty relyingParty,
-            MemberRepository members,
+            UserRepository users,
             SecondFactorService secondFactors,
             SessionRepository sessions,
             LoginHandler logins,
-            MemberEventPublisher events,
+            UserEventPublisher events,
             TransactionOperations transaction) {
         this.passkeys = passkeys;
         this.challenges = challenges;
         this.relyingParty = relyingParty;
-        this.members = members;
+        this.users = users;
         this.secondFactors = secondFactors;
         this.sessions = sessions;
         this.logins = logins;
@@ -76,52 +76,52 @@ class PasskeyHandler {
         var credential = passkeys.find(answer.credentialId()).orElseThrow(PasskeyHandler::unknown);
         long signCount = relyingParty.verifyLogin(credential, answer);
         return transaction.execute(_ -> {
-            var member =
-                    members.findLockedById(credential.owner().value())
+            var user =
+                    users.findLockedById(credential.owner().value())
                             .orElseThrow(PasskeyHandler::unknown);
             challenges.spend(answer.challenge(), LOGIN_SCOPE);
             if (!passkeys.use(credential, signCount)) {
                 throw new PasskeyRefusedException();
             }
-            return logins.loginWith("passkey", member);
+            return logins.loginWith("passkey", user);
         });
     }
 
-    /// @param member the member, who has just reauthenticated with a password or, if passwordless,
+    /// @param user the user, who has just reauthenticated with a password or, if passwordless,
     ///   a provider
     /// @throws ProblemException `EMAIL_NOT_CONFIRMED`, `TOO_MANY_PASSKEYS`, or a refusal of the
     ///   code
-    String challengeToAdd(Member member, @Nullable Secret code) {
-        // The address may be that of another person, and the notice has to reach the member.
-        if (!member.emailConfirmed()) {
+    String challengeToAdd(User user, @Nullable Secret code) {
+        // The address may be that of another person, and the notice has to reach the user.
+        if (!user.emailConfirmed()) {
             throw new ProblemException(
                     CommonProblem.EMAIL_NOT_CONFIRMED,
                     "Confirm your email address with the link that we sent you, then add the passkey");
         }
-        requireRoom(member);
-        return challenges.issue(scopeToAdd(member, secondFactors.verify(member, code)));
+        requireRoom(user);
+        return challenges.issue(scopeToAdd(user, secondFactors.verify(user, code)));
     }
 
     /// @throws ProblemException `PASSKEY_REFUSED`, `TOO_MANY_PASSKEYS` or `ACCOUNT_BLOCKED`
     Passkey add(CustomerId id, NewPasskey answer) {
         var credential = relyingParty.verifyNew(id, answer);
         return transaction.execute(_ -> {
-            var member = lock(id);
-            challenges.spend(answer.challenge(), scopeToAdd(member, secondFactors.isOn(id)));
-            requireRoom(member);
+            var user = lock(id);
+            challenges.spend(answer.challenge(), scopeToAdd(user, secondFactors.isOn(id)));
+            requireRoom(user);
             var passkey =
                     passkeys.add(credential, answer.name())
                             .orElseThrow(PasskeyRefusedException::new);
-            events.publishRequest(new PasskeyAdded(id, member.version(), passkey.createdAt()));
+            events.publishRequest(new PasskeyAdded(id, user.version(), passkey.createdAt()));
             SecurityLog.about(id).addKeyValue("passkeyId", passkey.id()).log("passkey added");
             return passkey;
         });
     }
 
-    /// Also ends the member's other logins, because a lost device may be logged in.
+    /// Also ends the user's other logins, because a lost device may be logged in.
     ///
     /// @param loginId the caller's session ID
-    /// @return whether the member had this passkey
+    /// @return whether the user had this passkey
     boolean remove(CustomerId id, UUID passkeyId, @Nullable String loginId) {
         return transaction.execute(_ -> {
             if (!passkeys.remove(lock(id).id(), passkeyId)) {
@@ -133,19 +133,19 @@ class PasskeyHandler {
         });
     }
 
-    /// The scope names what the member has shown, so a new password or a new second factor makes an
+    /// The scope names what the user has shown, so a new password or a new second factor makes an
     /// open challenge worthless.
-    private static String scopeToAdd(Member member, boolean withCode) {
-        return "add " + member.id() + " " + withCode + " " + member.passwordHash();
+    private static String scopeToAdd(User user, boolean withCode) {
+        return "add " + user.id() + " " + withCode + " " + user.passwordHash();
     }
 
-    private Member lock(CustomerId id) {
+    private User lock(CustomerId id) {
         return AccountBlockedException.check(
-                members.findLockedById(id.value()).orElseThrow(AccountDeletedException::new));
+                users.findLockedById(id.value()).orElseThrow(AccountDeletedException::new));
     }
 
-    private void requireRoom(Member member) {
-        if (passkeys.of(member.id()).size() >= PASSKEYS_MAX) {
+    private void requireRoom(User user) {
+        if (passkeys.of(user.id()).size() >= PASSKEYS_MAX) {
             throw new ProblemException(
                     UserProblem.TOO_MANY_PASSKEYS,
                     "Remove one of your " + PASSKEYS_MAX + " passkeys first");

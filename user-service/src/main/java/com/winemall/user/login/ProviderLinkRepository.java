@@ -5,8 +5,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.user.member.AccountDeletionListener;
-import com.winemall.user.member.Member;
+import com.winemall.user.users.AccountDeletionListener;
+import com.winemall.user.users.User;
 import com.winemall.user.oidc.Identity;
 import java.time.Clock;
 import java.time.Instant;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Links identities at providers to members. A link ends when the member's password changes,
-/// because a stranger may have made it, with a stolen password or by signing up with the member's
+/// Links identities at providers to users. A link ends when the user's password changes,
+/// because a stranger may have made it, with a stolen password or by signing up with the user's
 /// address.
 @Component
 class ProviderLinkRepository implements AccountDeletionListener {
@@ -26,8 +26,8 @@ class ProviderLinkRepository implements AccountDeletionListener {
     private static final String IN_FORCE =
             """
             from provider_link link
-            join member on member.id = link.customer_id
-             and link.password_digest = sha256(convert_to(member.password_hash, 'UTF8'))
+            join user_account on user_account.id = link.customer_id
+             and link.password_digest = sha256(convert_to(user_account.password_hash, 'UTF8'))
             """;
 
     private final JdbcClient jdbc;
@@ -38,8 +38,8 @@ class ProviderLinkRepository implements AccountDeletionListener {
         this.clock = clock;
     }
 
-    Optional<UUID> memberOf(Identity identity) {
-        return jdbc.sql("select member.id " + IN_FORCE + "where issuer = ? and subject = ?")
+    Optional<UUID> userOf(Identity identity) {
+        return jdbc.sql("select user_account.id " + IN_FORCE + "where issuer = ? and subject = ?")
                 .params(identity.issuer(), identity.subject())
                 .query(UUID.class)
                 .optional();
@@ -54,19 +54,19 @@ class ProviderLinkRepository implements AccountDeletionListener {
                 .single();
     }
 
-    List<ProviderLink> of(CustomerId member) {
+    List<ProviderLink> of(CustomerId user) {
         return jdbc.sql(
                         "select provider, subject, linked_at "
                                 + IN_FORCE
-                                + "where member.id = ? order by linked_at")
-                .param(member.value())
+                                + "where user_account.id = ? order by linked_at")
+                .param(user.value())
                 .query(RecordMapper.of(ProviderLink.class))
                 .list();
     }
 
     /// Replaces an earlier link of the identity. If the provider was still to be told about the end
     /// of that link, it is no longer told, because it would end the new one.
-    void add(Identity identity, Member member) {
+    void add(Identity identity, User user) {
         jdbc.sql("delete from provider_unlink where issuer = ? and subject = ?")
                 .params(identity.issuer(), identity.subject())
                 .update();
@@ -85,9 +85,9 @@ class ProviderLinkRepository implements AccountDeletionListener {
                 .param("issuer", identity.issuer())
                 .param("subject", identity.subject())
                 .param("provider", identity.provider())
-                .param("customer", member.id().value())
+                .param("customer", user.id().value())
                 .param("token", identity.sealedToken())
-                .param("digest", Sha256.of(member.passwordHash()))
+                .param("digest", Sha256.of(user.passwordHash()))
                 .param("now", utc(clock.instant()))
                 .update();
     }
@@ -102,25 +102,25 @@ class ProviderLinkRepository implements AccountDeletionListener {
     }
 
     @Override
-    public void leaving(CustomerId member) {
-        delete(member, null);
+    public void leaving(CustomerId user) {
+        delete(user, null);
     }
 
     /// Deletes links, and leaves it to [UnlinkJob] to end them at their providers.
     ///
     /// @param provider the provider ID, or null for all
-    void delete(CustomerId member, @Nullable String provider) {
+    void delete(CustomerId user, @Nullable String provider) {
         jdbc.sql(
                         """
                         with deleted as (
                             delete from provider_link
-                            where customer_id = :member and provider = coalesce(:provider::text, provider)
+                            where customer_id = :user and provider = coalesce(:provider::text, provider)
                             returning issuer, subject, provider, sealed_token)
                         insert into provider_unlink (issuer, subject, provider, sealed_token, requested_at, due_at)
                         select issuer, subject, provider, sealed_token, :now, :now from deleted
                         on conflict (issuer, subject) do nothing
                         """)
-                .param("member", member.value())
+                .param("user", user.value())
                 .param("provider", provider)
                 .param("now", utc(clock.instant()))
                 .update();

@@ -7,11 +7,11 @@ import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
 import com.winemall.user.account.SignUpWithoutPasswordHandler;
 import com.winemall.user.login.LoginHandler.TokenPair;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.PasswordVerifier;
-import com.winemall.user.member.VerifiedPassword;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.PasswordVerifier;
+import com.winemall.user.users.VerifiedPassword;
 import com.winemall.user.oidc.Identity;
 import com.winemall.user.secondfactor.SecondFactorService;
 import com.winemall.user.session.SessionRepository;
@@ -32,7 +32,7 @@ class ProviderLoginHandler {
 
     private final PendingLoginRepository pending;
     private final ProviderLinkRepository links;
-    private final MemberRepository members;
+    private final UserRepository users;
     private final PasswordVerifier verifier;
     private final SignUpWithoutPasswordHandler signUp;
     private final SecondFactorService secondFactors;
@@ -42,7 +42,7 @@ class ProviderLoginHandler {
     ProviderLoginHandler(
             PendingLoginRepository pending,
             ProviderLinkRepository links,
-            MemberRepository members,
+            UserRepository users,
             PasswordVerifier verifier,
             SignUpWithoutPasswordHandler signUp,
             SecondFactorService secondFactors,
@@ -50,7 +50,7 @@ class ProviderLoginHandler {
             LoginHandler logins) {
         this.pending = pending;
         this.links = links;
-        this.members = members;
+        this.users = users;
         this.verifier = verifier;
         this.signUp = signUp;
         this.secondFactors = secondFactors;
@@ -61,24 +61,24 @@ class ProviderLoginHandler {
     /// @return empty if the identity has no account
     /// @throws ProblemException `PASSWORD_REQUIRED`
     Optional<TokenPair> login(Identity identity) {
-        return links.memberOf(identity)
-                .flatMap(members::findLockedById)
+        return links.userOf(identity)
+                .flatMap(users::findLockedById)
                 // The link may have ended while this transaction waited for the lock.
-                .filter(member -> links.memberOf(identity).equals(Optional.of(member.id().value())))
-                .map(member -> {
+                .filter(user -> links.userOf(identity).equals(Optional.of(user.id().value())))
+                .map(user -> {
                     links.renewToken(identity);
-                    return open(member, identity);
+                    return open(user, identity);
                 });
     }
 
     /// Whether the identity seems to have an account, because it was linked before or its address
-    /// belongs to a member. Only a confirmed address is looked up; otherwise strangers could find
-    /// out who is a member.
+    /// belongs to a user. Only a confirmed address is looked up; otherwise strangers could find
+    /// out who is a user.
     boolean hasAccount(Identity identity) {
         return links.wasLinked(identity)
                 || confirmedKey(identity)
-                        .flatMap(members::findByEmailKey)
-                        .filter(member -> !member.isUnclaimed())
+                        .flatMap(users::findByEmailKey)
+                        .filter(user -> !user.isUnclaimed())
                         .isPresent();
     }
 
@@ -87,7 +87,7 @@ class ProviderLoginHandler {
             Secret token, EmailAddress email, String name, Language language, boolean marketing) {
         var identity =
                 pending.take(token, Identity.class).orElseThrow(LoginNotStartedException::new);
-        if (links.memberOf(identity).isPresent()) {
+        if (links.userOf(identity).isPresent()) {
             throw new LoginNotStartedException();
         }
         boolean confirmed = confirmedKey(identity).equals(Optional.of(email.key()));
@@ -103,31 +103,31 @@ class ProviderLoginHandler {
 
     /// Also ends the logins that began at the provider, and the link that the provider keeps.
     void unlink(VerifiedPassword verified, String provider) {
-        var member = verifier.lock(verified);
-        links.delete(member.id(), provider);
-        sessions.endAllFrom(provider, member.id());
-        log.atInfo().addKeyValue("customerId", member.id()).log("provider unlinked");
+        var user = verifier.lock(verified);
+        links.delete(user.id(), provider);
+        sessions.endAllFrom(provider, user.id());
+        log.atInfo().addKeyValue("customerId", user.id()).log("provider unlinked");
     }
 
-    private TokenPair link(Member member, Identity identity) {
-        var tokens = open(member, identity);
-        links.add(identity, member);
+    private TokenPair link(User user, Identity identity) {
+        var tokens = open(user, identity);
+        links.add(identity, user);
         log.atInfo()
-                .addKeyValue("customerId", member.id())
+                .addKeyValue("customerId", user.id())
                 .addKeyValue("provider", identity.provider())
                 .log("provider linked");
         return tokens;
     }
 
-    /// Starts the login, but not for staff or members with a second factor. A provider must not be
+    /// Starts the login, but not for staff or users with a second factor. A provider must not be
     /// a way around the second factor, or into the console.
-    private TokenPair open(Member member, Identity identity) {
-        if (member.role() != Role.CUSTOMER || secondFactors.isOn(member.id())) {
+    private TokenPair open(User user, Identity identity) {
+        if (user.role() != Role.CUSTOMER || secondFactors.isOn(user.id())) {
             throw new ProblemException(
                     UserProblem.PASSWORD_REQUIRED,
-                    "Staff and members with a second factor cannot log in at a provider");
+                    "Staff and users with a second factor cannot log in at a provider");
         }
-        return logins.loginFrom(identity.provider(), member);
+        return logins.loginFrom(identity.provider(), user);
     }
 
     private static Optional<String> confirmedKey(Identity identity) {

@@ -5,8 +5,8 @@ import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.login.LoginHandler.TokenPair;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.session.SessionRepository.Renewal;
 import com.winemall.user.session.SessionRepository.Use;
@@ -34,17 +34,17 @@ class RenewLoginsHandler {
             new Outcome.Refused(UserProblem.REFRESH_REUSED, "This login has ended; log in again");
 
     private final SessionRepository sessions;
-    private final MemberRepository members;
+    private final UserRepository users;
     private final LoginHandler logins;
     private final TransactionOperations transaction;
 
     RenewLoginsHandler(
             SessionRepository sessions,
-            MemberRepository members,
+            UserRepository users,
             LoginHandler logins,
             TransactionOperations transaction) {
         this.sessions = sessions;
-        this.members = members;
+        this.users = users;
         this.logins = logins;
         this.transaction = transaction;
     }
@@ -69,56 +69,56 @@ class RenewLoginsHandler {
         var batch =
                 transaction.execute(_ -> {
                     var renewals = sessions.renew(uses);
-                    return new Batch(renewals, membersWhoGoOn(renewals));
+                    return new Batch(renewals, usersWhoGoOn(renewals));
                 });
-        return batch.renewals().stream().map(it -> outcome(it, batch.membersByLogin())).toList();
+        return batch.renewals().stream().map(it -> outcome(it, batch.usersByLogin())).toList();
     }
 
-    /// Returns the member of each login that may get an access token, by the login's id. Logins
+    /// Returns the user of each login that may get an access token, by the login's id. Logins
     /// that are too old are ended.
-    private Map<UUID, Member> membersWhoGoOn(List<Renewal> renewals) {
+    private Map<UUID, User> usersWhoGoOn(List<Renewal> renewals) {
         var renewed =
                 renewals.stream()
                         .filter(Renewal.Renewed.class::isInstance)
                         .map(Renewal.Renewed.class::cast)
                         .toList();
         var ids = renewed.stream().map(it -> it.customerId().value()).toList();
-        var byId = members.findByIdIn(ids).stream().collect(Collectors.toMap(Member::id, it -> it));
-        // A new password may have been stored before the members were read. An access token with
-        // the member's new version would then escape the revocation.
+        var byId = users.findByIdIn(ids).stream().collect(Collectors.toMap(User::id, it -> it));
+        // A new password may have been stored before the users were read. An access token with
+        // the user's new version would then escape the revocation.
         var ended =
                 sessions.endedByNewPassword(
                         renewed.stream().map(Renewal.Renewed::session).toList());
-        Map<UUID, Member> byLogin = new HashMap<>();
+        Map<UUID, User> byLogin = new HashMap<>();
         for (var renewal : renewed) {
             var session = renewal.session();
-            var member = byId.get(renewal.customerId());
-            if (member == null || ended.contains(session.id())) {
+            var user = byId.get(renewal.customerId());
+            if (user == null || ended.contains(session.id())) {
                 continue;
             }
-            if (session.mayGoOn(member.role(), session.renewedAt())) {
-                byLogin.put(session.id(), member);
+            if (session.mayGoOn(user.role(), session.renewedAt())) {
+                byLogin.put(session.id(), user);
             } else {
-                sessions.expire(member.id(), session);
+                sessions.expire(user.id(), session);
             }
         }
         return byLogin;
     }
 
-    private Outcome outcome(Renewal renewal, Map<UUID, Member> membersByLogin) {
+    private Outcome outcome(Renewal renewal, Map<UUID, User> usersByLogin) {
         return switch (renewal) {
             case Renewal.Renewed(_, var session) -> {
-                var member = membersByLogin.get(session.id());
-                yield member == null
+                var user = usersByLogin.get(session.id());
+                yield user == null
                         ? NOT_VALID
-                        : new Outcome.Issued(logins.tokens(member, session));
+                        : new Outcome.Issued(logins.tokens(user, session));
             }
             case Renewal.Reused() -> REUSED;
             case Renewal.NotValid() -> NOT_VALID;
         };
     }
 
-    private record Batch(List<Renewal> renewals, Map<UUID, Member> membersByLogin) {}
+    private record Batch(List<Renewal> renewals, Map<UUID, User> usersByLogin) {}
 
     sealed interface Outcome {
 

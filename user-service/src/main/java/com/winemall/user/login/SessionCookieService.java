@@ -49,7 +49,7 @@ class SessionCookieService {
     }
 
     /// Returns the key under which wrong passwords are counted, which is normally the client's
-    /// network. A browser from which the member has logged in before has its own key, so that an
+    /// network. A browser from which the user has logged in before has its own key, so that an
     /// attacker in the same network does not slow down the owner.
     String client(HttpServletRequest request, String email) {
         return value(request, secureName(request.isSecure(), "browser"))

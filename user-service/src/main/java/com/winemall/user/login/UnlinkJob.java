@@ -18,8 +18,8 @@ import org.slf4j.event.Level;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Ends at their providers the links that members have deleted, alone or with their accounts. The
-/// calls are made in the background, so that a member can leave while a provider is down.
+/// Ends at their providers the links that users have deleted, alone or with their accounts. The
+/// calls are made in the background, so that a user can leave while a provider is down.
 @Component
 class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
 

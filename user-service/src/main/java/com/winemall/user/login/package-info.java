@@ -3,7 +3,7 @@
         allowedDependencies = {
             "account",
             "email",
-            "member",
+            "users",
             "oidc",
             "passkey",
             "password",

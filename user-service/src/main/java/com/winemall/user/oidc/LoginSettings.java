@@ -15,7 +15,7 @@ record LoginSettings(@DefaultValue Map<String, ProviderSettings> providers) {
     ///   `/.well-known/openid-configuration`
     /// @param name the login button label
     /// @param trustEmail whether the provider's `email_verified` replaces our confirmation mail
-    /// @param adminKey the Kakao app's admin key, used to unlink members
+    /// @param adminKey the Kakao app's admin key, used to unlink users
     record ProviderSettings(
             @Nullable String clientId,
             @Nullable Secret clientSecret,

@@ -1,4 +1,4 @@
-/// The OpenID Connect providers at which members may log in. Knows nothing of members.
+/// The OpenID Connect providers at which users may log in. Knows nothing of users.
 @ApplicationModule(allowedDependencies = {"secret"})
 @NullMarked
 package com.winemall.user.oidc;

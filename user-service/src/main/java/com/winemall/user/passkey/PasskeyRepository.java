@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// The passkeys of members. They are changed only while their member is locked.
+/// The passkeys of users. They are changed only while their user is locked.
 @Component
 public class PasskeyRepository {
 
@@ -29,16 +29,16 @@ public class PasskeyRepository {
         this.clock = clock;
     }
 
-    /// Returns the member's passkeys, oldest first.
-    public List<Passkey> of(CustomerId member) {
+    /// Returns the user's passkeys, oldest first.
+    public List<Passkey> of(CustomerId user) {
         return jdbc.sql(
                         """
                         select id, credential_id, name, created_at, last_used_at
                         from passkey
-                        where customer_id = :member
+                        where customer_id = :user
                         order by created_at, id
                         """)
-                .param("member", member.value())
+                .param("user", user.value())
                 .query(RecordMapper.of(Passkey.class))
                 .list();
     }
@@ -62,11 +62,11 @@ public class PasskeyRepository {
                                 """
                                 insert into passkey
                                     (id, customer_id, credential_id, public_key, sign_count, name, created_at)
-                                values (:id, :member, :credential, :key, :count, :name, :now)
+                                values (:id, :user, :credential, :key, :count, :name, :now)
                                 on conflict (credential_id) do nothing
                                 """)
                         .param("id", passkey.id())
-                        .param("member", credential.owner().value())
+                        .param("user", credential.owner().value())
                         .param("credential", credential.id())
                         .param("key", credential.publicKey())
                         .param("count", credential.signCount())
@@ -85,11 +85,11 @@ public class PasskeyRepository {
                                 """
                                 update passkey
                                 set sign_count = :count, last_used_at = :now
-                                where credential_id = :credential and customer_id = :member
+                                where credential_id = :credential and customer_id = :user
                                   and sign_count = :before
                                 """)
                         .param("credential", read.id())
-                        .param("member", read.owner().value())
+                        .param("user", read.owner().value())
                         .param("before", read.signCount())
                         .param("count", signCount)
                         .param("now", utc(clock.instant()))
@@ -97,20 +97,20 @@ public class PasskeyRepository {
         return updated == 1;
     }
 
-    /// @return whether the member had this passkey
-    public boolean remove(CustomerId member, UUID id) {
+    /// @return whether the user had this passkey
+    public boolean remove(CustomerId user, UUID id) {
         return jdbc.sql("delete from passkey where customer_id = ? and id = ?")
-                        .params(member.value(), id)
+                        .params(user.value(), id)
                         .update()
                 == 1;
     }
 
-    /// Call this when a change of the password, the second factor or the role ends the member's
+    /// Call this when a change of the password, the second factor or the role ends the user's
     /// logins. A stranger who could log in until now may have added a passkey.
-    public void removeAll(CustomerId member) {
-        if (jdbc.sql("delete from passkey where customer_id = ?").param(member.value()).update()
+    public void removeAll(CustomerId user) {
+        if (jdbc.sql("delete from passkey where customer_id = ?").param(user.value()).update()
                 > 0) {
-            SecurityLog.about(member).log("all passkeys removed");
+            SecurityLog.about(user).log("all passkeys removed");
         }
     }
 

@@ -47,12 +47,12 @@ public class RelyingParty {
     }
 
     /// Returns what a device calls this account, in base64url.
-    public static String userHandle(CustomerId member) {
-        return encode(member.toString().getBytes(UTF_8));
+    public static String userHandle(CustomerId user) {
+        return encode(user.toString().getBytes(UTF_8));
     }
 
     /// @throws PasskeyRefusedException if a check fails
-    public Credential verifyNew(CustomerId member, NewPasskey answer) {
+    public Credential verifyNew(CustomerId user, NewPasskey answer) {
         var algorithms =
                 ALGORITHMS.stream()
                         .map(COSEAlgorithmIdentifier::create)
@@ -66,7 +66,7 @@ public class RelyingParty {
                         algorithms,
                         /* userVerificationRequired= */ true);
         return checked(
-                member,
+                user,
                 () -> {
                     var request =
                             new RegistrationRequest(
@@ -77,7 +77,7 @@ public class RelyingParty {
                             requireNonNull(verified.getAttestationObject()).getAuthenticatorData();
                     var key = requireNonNull(device.getAttestedCredentialData());
                     return new Credential(
-                            member,
+                            user,
                             encode(key.getCredentialId()),
                             Library.KEYS.convert(key),
                             device.getSignCount());
@@ -134,16 +134,16 @@ public class RelyingParty {
     }
 
     /// The bytes come from the caller and pass several parsers, each with its own exceptions.
-    private static <T> T checked(CustomerId member, Supplier<T> check) {
+    private static <T> T checked(CustomerId user, Supplier<T> check) {
         try {
             return check.get();
         } catch (RuntimeException e) {
-            throw refusal(member, e.getClass().getSimpleName());
+            throw refusal(user, e.getClass().getSimpleName());
         }
     }
 
-    private static PasskeyRefusedException refusal(CustomerId member, String reason) {
-        SecurityLog.about(member).addKeyValue("reason", reason).log("passkey refused");
+    private static PasskeyRefusedException refusal(CustomerId user, String reason) {
+        SecurityLog.about(user).addKeyValue("reason", reason).log("passkey refused");
         return new PasskeyRefusedException();
     }
 

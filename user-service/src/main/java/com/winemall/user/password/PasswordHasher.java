@@ -78,7 +78,7 @@ public class PasswordHasher implements AutoCloseable {
         return matches(password, dummyHash);
     }
 
-    /// Returns the hash for a member without a password. Comparing a password with it takes as long
+    /// Returns the hash for a user without a password. Comparing a password with it takes as long
     /// as with any other hash, and always fails.
     public String none() {
         return unmatched(SALT_OF_NONE);

@@ -11,9 +11,9 @@ import com.winemall.starter.web.SecurityLog;
 import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.starter.web.pictures.QrCode;
 import com.winemall.tokens.Revocation;
-import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.PasswordVerifier;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Members set up a second factor in two steps, so that a member whose app does not work is not
+/// Users set up a second factor in two steps, so that a user whose app does not work is not
 /// locked out.
 @RestController
 class SecondFactorController {
@@ -45,19 +45,19 @@ class SecondFactorController {
     private final Clock clock;
     private final CurrentSettings settings;
     private final SecondFactorService factors;
-    private final MemberRepository members;
+    private final UserRepository users;
     private final PasswordVerifier passwords;
 
     SecondFactorController(
             Clock clock,
             CurrentSettings settings,
             SecondFactorService factors,
-            MemberRepository members,
+            UserRepository users,
             PasswordVerifier passwords) {
         this.clock = clock;
         this.settings = settings;
         this.factors = factors;
-        this.members = members;
+        this.users = users;
         this.passwords = passwords;
     }
 
@@ -71,9 +71,9 @@ class SecondFactorController {
     @RolesAllowed("CUSTOMER")
     @GetMapping(OWN)
     State state(Caller caller) {
-        var member =
-                members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
-        return new State(factors.isOn(member.id()), factors.isRequiredFor(member) ? true : null);
+        var user =
+                users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        return new State(factors.isOn(user.id()), factors.isRequiredFor(user) ? true : null);
     }
 
     @Operation(
@@ -93,9 +93,9 @@ class SecondFactorController {
     @PostMapping(OWN)
     @ResponseStatus(HttpStatus.CREATED)
     Enrolment enrol(Caller caller, @Valid @RequestBody Password body, HttpServletRequest request) {
-        var member = passwords.verify(caller, body.password(), request).member();
-        var secret = factors.enrol(member);
-        var uri = Totp.uri(settings.get().look().name(), member.email(), secret);
+        var user = passwords.verify(caller, body.password(), request).user();
+        var secret = factors.enrol(user);
+        var uri = Totp.uri(settings.get().look().name(), user.email(), secret);
         return new Enrolment(Totp.base32(secret), uri, QrCode.of(uri).dataUri());
     }
 
@@ -111,11 +111,11 @@ class SecondFactorController {
     @PostMapping(OWN + "/confirmation")
     RecoveryCodes confirm(
             Caller caller, @AuthenticationPrincipal Jwt token, @Valid @RequestBody Code body) {
-        var member =
-                members.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var user =
+                users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         var codes =
                 factors.confirm(
-                        member, body.code(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
+                        user, body.code(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
         SecurityLog.about(caller.id()).log("second factor set up");
         return new RecoveryCodes(codes);
     }
@@ -139,11 +139,11 @@ class SecondFactorController {
     void remove(
             Caller caller, @Valid @RequestBody PasswordAndCode body, HttpServletRequest request) {
         var verified = passwords.verify(caller, body.password(), request);
-        factors.verify(verified.member(), body.code());
+        factors.verify(verified.user(), body.code());
         remove(caller.id(), caller);
     }
 
-    /// Lets an administrator help a member who has lost both the phone and the recovery codes.
+    /// Lets an administrator help a user who has lost both the phone and the recovery codes.
     ///
     /// @param id the user ID
     @Operation(
@@ -168,7 +168,7 @@ class SecondFactorController {
         if (!remove(new CustomerId(id), caller)) {
             throw new ProblemException(
                     CommonProblem.NOT_FOUND,
-                    "No member with the id " + id + " has a second factor");
+                    "No user with the id " + id + " has a second factor");
         }
     }
 

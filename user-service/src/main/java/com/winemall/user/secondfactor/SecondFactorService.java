@@ -10,10 +10,10 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.AccountDeletedException;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.SecurityChangePublisher;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.SecurityChangePublisher;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.secret.KeyCipher;
@@ -37,12 +37,12 @@ import org.springframework.security.crypto.keygen.KeyGenerators;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The second factors of members. Each code works only once, whether it is a recovery code or comes
+/// The second factors of users. Each code works only once, whether it is a recovery code or comes
 /// from the app.
 @Component
 public class SecondFactorService {
 
-    /// Wrong codes are counted per member and not per client, because an attacker who gets this far
+    /// Wrong codes are counted per user and not per client, because an attacker who gets this far
     /// already knows the password.
     private static final String ANY_CLIENT = "second factor";
 
@@ -57,7 +57,7 @@ public class SecondFactorService {
     private final LoginAttemptLimiter attempts;
     private final ServiceSecret secret;
     private final KeyCipher cipher;
-    private final MemberRepository members;
+    private final UserRepository users;
     private final SessionRepository sessions;
     private final boolean isRequiredForStaff;
     private final TransactionOperations transaction;
@@ -71,7 +71,7 @@ public class SecondFactorService {
             JdbcClient jdbc,
             LoginAttemptLimiter attempts,
             ServiceSecret secret,
-            MemberRepository members,
+            UserRepository users,
             SessionRepository sessions,
             SecondFactorSettings settings,
             Environment environment,
@@ -84,7 +84,7 @@ public class SecondFactorService {
         this.attempts = attempts;
         this.secret = secret;
         this.cipher = new KeyCipher(secret.keyFor(Purpose.SECOND_FACTORS));
-        this.members = members;
+        this.users = users;
         this.sessions = sessions;
         this.isRequiredForStaff = settings.requiredForStaff() || isRealShop(environment);
         this.transaction = transaction;
@@ -98,10 +98,10 @@ public class SecondFactorService {
     }
 
     /// @param code the two-factor code, or null if none was sent
-    /// @return false if the member has no second factor
+    /// @return false if the user has no second factor
     /// @throws ProblemException `CODE_REQUIRED`, `WRONG_SECOND_FACTOR` or `LOGIN_LOCKED`
-    public boolean verify(Member member, @Nullable Secret code) {
-        var factor = find(member.id()).filter(Factor::confirmed);
+    public boolean verify(User user, @Nullable Secret code) {
+        var factor = find(user.id()).filter(Factor::confirmed);
         if (factor.isEmpty()) {
             return false;
         }
@@ -110,18 +110,18 @@ public class SecondFactorService {
                     UserProblem.CODE_REQUIRED,
                     "Send the code that your app shows, or a recovery code, as `code`");
         }
-        use(member, factor.get(), code);
+        use(user, factor.get(), code);
         return true;
     }
 
-    /// Returns the role for the member's access token. If staff must have a second factor, they get
+    /// Returns the role for the user's access token. If staff must have a second factor, they get
     /// only the customer's role until they have set one up.
-    public Role roleOf(Member member) {
-        return isRequiredFor(member) && !isOn(member.id()) ? Role.CUSTOMER : member.role();
+    public Role roleOf(User user) {
+        return isRequiredFor(user) && !isOn(user.id()) ? Role.CUSTOMER : user.role();
     }
 
-    boolean isRequiredFor(Member member) {
-        return isRequiredForStaff && member.role() != Role.CUSTOMER;
+    boolean isRequiredFor(User user) {
+        return isRequiredForStaff && user.role() != Role.CUSTOMER;
     }
 
     public boolean isOn(CustomerId id) {
@@ -130,17 +130,17 @@ public class SecondFactorService {
 
     /// Creates a second factor, which takes effect only after [#confirm].
     ///
-    /// @return the secret for the member's app
+    /// @return the secret for the user's app
     /// @throws ProblemException `SECOND_FACTOR_ON` or `EMAIL_NOT_CONFIRMED`
-    byte[] enrol(Member member) {
+    byte[] enrol(User user) {
         // A stranger may have signed up with this address. Its owner gets the account back by
         // resetting the password, which the stranger's second factor would prevent.
-        if (!member.emailConfirmed()) {
+        if (!user.emailConfirmed()) {
             throw new ProblemException(
                     CommonProblem.EMAIL_NOT_CONFIRMED,
                     "Confirm your email address with the link that we sent you, then set up the second factor");
         }
-        var id = member.id();
+        var id = user.id();
         var bytes = KeyGenerators.secureRandom(Totp.SECRET_BYTES).generateKey();
         int stored =
                 jdbc.sql(
@@ -167,33 +167,33 @@ public class SecondFactorService {
     /// @param loginId the caller's session ID
     /// @return the recovery codes
     /// @throws ProblemException `WRONG_SECOND_FACTOR`, `LOGIN_LOCKED` or `SECOND_FACTOR_ON`
-    List<String> confirm(Member member, Secret code, @Nullable String loginId) {
-        var factor = find(member.id()).orElseThrow(SecondFactorService::wrongCode);
+    List<String> confirm(User user, Secret code, @Nullable String loginId) {
+        var factor = find(user.id()).orElseThrow(SecondFactorService::wrongCode);
         if (factor.confirmed()) {
             throw new ProblemException(
                     UserProblem.SECOND_FACTOR_ON, "The second factor is already confirmed");
         }
-        use(member, factor, code);
+        use(user, factor, code);
         var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();
         transaction.executeWithoutResult(_ -> {
             turnOn(
-                    members.findLockedById(member.getId())
+                    users.findLockedById(user.getId())
                             .orElseThrow(AccountDeletedException::new),
                     codes);
-            passkeys.removeAll(member.id());
-            sessions.endAllBut(loginId, member.id());
+            passkeys.removeAll(user.id());
+            sessions.endAllBut(loginId, user.id());
         });
         return codes;
     }
 
-    private void turnOn(Member member, List<String> codes) {
+    private void turnOn(User user, List<String> codes) {
         jdbc.sql(
                         """
                         update second_factor
                         set confirmed = true, recovery_codes = :codes
                         where customer_id = :customer
                         """)
-                .param("customer", member.id().value())
+                .param("customer", user.id().value())
                 .param("codes", codes.stream().map(this::hash).toArray(byte[][]::new))
                 .update();
     }
@@ -204,18 +204,18 @@ public class SecondFactorService {
     /// @return whether there was one
     boolean remove(CustomerId id, CustomerId removedBy) {
         return transaction.execute(_ -> {
-            var member = members.findLockedById(id.value()).orElse(null);
-            if (member == null || !delete(id)) {
+            var user = users.findLockedById(id.value()).orElse(null);
+            if (user == null || !delete(id)) {
                 return false;
             }
-            if (isRequiredFor(member) || !removedBy.equals(id)) {
+            if (isRequiredFor(user) || !removedBy.equals(id)) {
                 passkeys.removeAll(id);
                 sessions.endAllBut(null, id);
             }
             if (!removedBy.equals(id)) {
                 securityChanges.reportAbout(
-                        member, SecurityChange.SECOND_FACTOR_RESET, removedBy, List.of());
-                recovery.recover(member);
+                        user, SecurityChange.SECOND_FACTOR_RESET, removedBy, List.of());
+                recovery.recover(user);
             }
             return true;
         });
@@ -228,26 +228,26 @@ public class SecondFactorService {
                 == 1;
     }
 
-    private void use(Member member, Factor factor, Secret typed) {
+    private void use(User user, Factor factor, Secret typed) {
         var code = typed.value().replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
-        attempts.check(member.email(), ANY_CLIENT);
+        attempts.check(user.email(), ANY_CLIENT);
         boolean isRight =
                 transaction.execute(status -> {
-                    attempts.succeeded(member.email(), ANY_CLIENT);
-                    boolean used = useCode(member, factor, code) || useRecoveryCode(member, code);
+                    attempts.succeeded(user.email(), ANY_CLIENT);
+                    boolean used = useCode(user, factor, code) || useRecoveryCode(user, code);
                     if (!used) {
                         status.setRollbackOnly();
                     }
                     return used;
                 });
         if (!isRight) {
-            SecurityLog.about(member.id()).log("wrong code of second factor");
-            attempts.failed(member.email(), ANY_CLIENT);
+            SecurityLog.about(user.id()).log("wrong code of second factor");
+            attempts.failed(user.email(), ANY_CLIENT);
             throw wrongCode();
         }
     }
 
-    private boolean useCode(Member member, Factor factor, String code) {
+    private boolean useCode(User user, Factor factor, String code) {
         var step = Totp.stepOf(code, factor.secret(), clock.instant());
         return step.isPresent()
                 && jdbc.sql(
@@ -256,20 +256,20 @@ public class SecondFactorService {
                                         set last_step = :step
                                         where customer_id = :customer and last_step < :step
                                         """)
-                                .param("customer", member.id().value())
+                                .param("customer", user.id().value())
                                 .param("step", step.getAsLong())
                                 .update()
                         == 1;
     }
 
-    private boolean useRecoveryCode(Member member, String code) {
+    private boolean useRecoveryCode(User user, String code) {
         return jdbc.sql(
                                 """
                                 update second_factor
                                 set recovery_codes = array_remove(recovery_codes, :code)
                                 where customer_id = :customer and :code = any(recovery_codes)
                                 """)
-                        .param("customer", member.id().value())
+                        .param("customer", user.id().value())
                         .param("code", hash(code))
                         .update()
                 == 1;

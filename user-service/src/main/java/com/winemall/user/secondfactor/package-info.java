@@ -1,6 +1,6 @@
-/// A second factor beside the password: codes of an app on the member's phone.
+/// A second factor beside the password: codes of an app on the user's phone.
 @ApplicationModule(
-        allowedDependencies = {"member", "passkey", "password", "secret", "session", "staff"})
+        allowedDependencies = {"users", "passkey", "password", "secret", "session", "staff"})
 @NullMarked
 package com.winemall.user.secondfactor;
 

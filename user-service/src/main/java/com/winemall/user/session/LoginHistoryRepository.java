@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Lists a member's logins for the account page. [SessionRepository] starts, renews and ends them.
+/// Lists a user's logins for the account page. [SessionRepository] starts, renews and ends them.
 @Component
 public class LoginHistoryRepository {
 
@@ -29,7 +29,7 @@ public class LoginHistoryRepository {
 
     /// The logins that were used in the last month, newest first.
     ///
-    /// @param role the member's, which decides how long a login lasts
+    /// @param role the user's, which decides how long a login lasts
     /// @param currentId the caller's session ID
     public List<Login> of(CustomerId customerId, Role role, @Nullable String currentId) {
         var now = clock.instant();

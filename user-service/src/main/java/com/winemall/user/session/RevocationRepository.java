@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// The access tokens that were revoked before they expired. They belong to earlier versions of
-/// members, to logins that have ended, and to API keys. Each gateway reads the news every second.
+/// users, to logins that have ended, and to API keys. Each gateway reads the news every second.
 @Component
 public class RevocationRepository implements RetentionPolicyProvider {
 
@@ -39,9 +39,9 @@ public class RevocationRepository implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Revokes all tokens that a locked member has got so far.
+    /// Revokes all tokens that a locked user has got so far.
     ///
-    /// @param version the version of the member before the change that this transaction stores
+    /// @param version the version of the user before the change that this transaction stores
     @Transactional(propagation = Propagation.MANDATORY)
     public void revoke(CustomerId customerId, long version) {
         jdbc.sql(
@@ -67,7 +67,7 @@ public class RevocationRepository implements RetentionPolicyProvider {
         return ofLast(KEPT_FOR);
     }
 
-    /// Returns one revocation for each member whose tokens were revoked in this time.
+    /// Returns one revocation for each user whose tokens were revoked in this time.
     List<Revocation> ofLast(Duration time) {
         var now = clock.instant();
         var ofLogins = time.compareTo(LOGINS_LISTED_FOR) < 0 ? time : LOGINS_LISTED_FOR;

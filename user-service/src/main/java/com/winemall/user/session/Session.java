@@ -25,7 +25,7 @@ public record Session(
     /// Whether the login may get another access token. Staff must have logged in with their
     /// password or a passkey.
     ///
-    /// @param role the member's present one, which may have changed since the login began
+    /// @param role the user's present one, which may have changed since the login began
     public boolean mayGoOn(Role role, Instant now) {
         return mayGoOn(beganAt, provider, role, now);
     }

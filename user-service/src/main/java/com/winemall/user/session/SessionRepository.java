@@ -197,16 +197,16 @@ public class SessionRepository implements RetentionPolicyProvider {
                 .set();
     }
 
-    /// Ends all logins of a member whose password changes, and revokes their access tokens.
+    /// Ends all logins of a user whose password changes, and revokes their access tokens.
     ///
-    /// @param version the version of the member before the new password is stored
+    /// @param version the version of the user before the new password is stored
     @Transactional(propagation = Propagation.MANDATORY)
     public void endAll(CustomerId customerId, long version) {
         revocations.revoke(customerId, version);
         end("customer_id = :key", customerId.value(), Reason.PASSWORD_CHANGED);
     }
 
-    /// Ends the logins of a locked member.
+    /// Ends the logins of a locked user.
     ///
     /// @param kept the id of the login that goes on; null to end all
     @Transactional(propagation = Propagation.MANDATORY)
@@ -245,9 +245,9 @@ public class SessionRepository implements RetentionPolicyProvider {
         end("provider is not null and customer_id = :key", customerId.value(), Reason.LOGGED_OUT);
     }
 
-    /// Ends one login of a member.
+    /// Ends one login of a user.
     ///
-    /// @return whether the member has such a login, which may have ended before
+    /// @return whether the user has such a login, which may have ended before
     @Transactional
     public boolean end(CustomerId customerId, UUID loginId) {
         boolean isOwn =

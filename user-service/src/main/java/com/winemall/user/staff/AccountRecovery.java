@@ -3,9 +3,9 @@ package com.winemall.user.staff;
 import com.winemall.contracts.CustomerId;
 import com.winemall.tokens.Role;
 import com.winemall.user.apikey.ApiKeyRepository;
-import com.winemall.user.member.AccountDeletionListener;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.AccountDeletionListener;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -17,31 +17,31 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 public class AccountRecovery implements AccountDeletionListener {
 
-    private final MemberRepository members;
+    private final UserRepository users;
     private final ApiKeyRepository keys;
     private final StaffInvitationRepository invitations;
 
     AccountRecovery(
-            MemberRepository members,
+            UserRepository users,
             ApiKeyRepository keys,
             StaffInvitationRepository invitations) {
-        this.members = members;
+        this.users = users;
         this.keys = keys;
         this.invitations = invitations;
     }
 
     /// Ends the open invitations and the recent API keys of an administrator.
     ///
-    /// @param member the locked member, before any change
-    public void recover(Member member) {
-        if (member.role() == Role.ADMIN) {
-            invitations.deleteByInvitedBy(member.id().value());
-            keys.revokeRecentOf(member);
+    /// @param user the locked user, before any change
+    public void recover(User user) {
+        if (user.role() == Role.ADMIN) {
+            invitations.deleteByInvitedBy(user.id().value());
+            keys.revokeRecentOf(user);
         }
     }
 
     @Override
-    public void leaving(CustomerId member) {
-        members.findOneById(member.value()).ifPresent(this::recover);
+    public void leaving(CustomerId user) {
+        users.findOneById(user.value()).ifPresent(this::recover);
     }
 }

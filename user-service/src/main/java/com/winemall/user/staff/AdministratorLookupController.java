@@ -4,8 +4,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.starter.clients.api.AdministratorLookupApi;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.tokens.Role;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberRepository;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
@@ -14,15 +14,15 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class AdministratorLookupController implements AdministratorLookupApi {
 
-    private final MemberRepository members;
+    private final UserRepository users;
 
-    AdministratorLookupController(MemberRepository members) {
-        this.members = members;
+    AdministratorLookupController(UserRepository users) {
+        this.users = users;
     }
 
     @RolesAllowed(AccessRules.SERVICE)
     @Override
     public List<CustomerId> administrators() {
-        return members.findByRole(Role.ADMIN).stream().map(Member::id).toList();
+        return users.findByRole(Role.ADMIN).stream().map(User::id).toList();
     }
 }

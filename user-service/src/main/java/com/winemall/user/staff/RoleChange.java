@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// An entry in the audit log of role changes.
 ///
 /// @param id the entry ID
-/// @param memberId the ID of the affected user
+/// @param userId the ID of the affected user
 /// @param email the user's email address; absent if the account was deleted
 /// @param from the previous role
 /// @param to the new role
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param at when the role changed
 record RoleChange(
         UUID id,
-        UUID memberId,
+        UUID userId,
         @Nullable String email,
         Role from,
         Role to,

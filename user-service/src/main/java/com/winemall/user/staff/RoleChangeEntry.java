@@ -3,7 +3,7 @@ package com.winemall.user.staff;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import com.winemall.tokens.Role;
-import com.winemall.user.member.Member;
+import com.winemall.user.users.User;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -12,7 +12,7 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.UUID;
 
-/// Records which administrator has changed the role of a member. It is kept when either leaves.
+/// Records which administrator has changed the role of a user. It is kept when either leaves.
 @Entity
 @Table(name = "role_change")
 @SuppressWarnings("UnusedVariable") // StaffRepository reads the columns with SQL.
@@ -33,11 +33,11 @@ public final class RoleChangeEntry extends EntityWithAssignedId<UUID> {
     @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
     private RoleChangeEntry() {}
 
-    /// @param member the member, who still has the old role
-    RoleChangeEntry(UUID id, Member member, Role newRole, CustomerId changedBy, Instant now) {
+    /// @param user the user, who still has the old role
+    RoleChangeEntry(UUID id, User user, Role newRole, CustomerId changedBy, Instant now) {
         this.id = id;
-        this.customerId = member.id().value();
-        this.oldRole = member.role();
+        this.customerId = user.id().value();
+        this.oldRole = user.role();
         this.newRole = newRole;
         this.changedBy = changedBy.value();
         this.changedAt = now;

@@ -10,8 +10,8 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.tokens.Role;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.MailAddress;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.MailAddress;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.staff.StaffMember.Status;
@@ -93,15 +93,15 @@ class StaffController {
         // The password is hashed before the transaction, so that no database connection is held
         // meanwhile.
         var unknownPassword = passwords.hash(RandomToken.next());
-        var member =
+        var user =
                 roles.invite(
                         caller.id(), new EmailAddress(body.email()), body.role(), unknownPassword);
         return new StaffMember(
-                member.id().value(),
-                member.email(),
-                member.name(),
+                user.id().value(),
+                user.email(),
+                user.name(),
                 body.role(),
-                member.role() == body.role() ? Status.ACTIVE : Status.INVITED,
+                user.role() == body.role() ? Status.ACTIVE : Status.INVITED,
                 null);
     }
 

@@ -13,7 +13,7 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.UUID;
 
-/// The invitation of a member to a role. A member has at most one.
+/// The invitation of a user to a role. A user has at most one.
 @Entity
 public final class StaffInvitation extends EntityWithAssignedId<UUID> {
 
@@ -31,8 +31,8 @@ public final class StaffInvitation extends EntityWithAssignedId<UUID> {
     @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
     private StaffInvitation() {}
 
-    StaffInvitation(CustomerId member, Role role, Secret token, CustomerId by, Instant expiresAt) {
-        this.customerId = member.value();
+    StaffInvitation(CustomerId user, Role role, Secret token, CustomerId by, Instant expiresAt) {
+        this.customerId = user.value();
         this.role = role;
         this.tokenHash = Sha256.of(token.value());
         this.invitedBy = by.value();

@@ -15,11 +15,11 @@ class StaffRepository {
 
     private static final String STAFF =
             """
-            from member
+            from user_account
             left join staff_invitation invitation
-                on invitation.customer_id = member.id and invitation.expires_at > :now
-            where member.id = any(array(
-                select id from member where role <> 'CUSTOMER'
+                on invitation.customer_id = user_account.id and invitation.expires_at > :now
+            where user_account.id = any(array(
+                select id from user_account where role <> 'CUSTOMER'
                 union all
                 select customer_id from staff_invitation where expires_at > :now))
             """;
@@ -37,18 +37,18 @@ class StaffRepository {
         var content =
                 jdbc.sql(
                                 """
-                                select member.id, member.email, member.name,
-                                       coalesce(invitation.role, member.role) as role,
+                                select user_account.id, user_account.email, user_account.name,
+                                       coalesce(invitation.role, user_account.role) as role,
                                        case when invitation.role is null
                                            then 'ACTIVE' else 'INVITED' end as status,
                                        (select true
                                         from second_factor
-                                        where customer_id = member.id and confirmed) as second_factor
+                                        where customer_id = user_account.id and confirmed) as second_factor
                                 """
                                         + STAFF
                                         + """
-                                        and (cast(:after as uuid) is null or member.id > :after)
-                                        order by member.id
+                                        and (cast(:after as uuid) is null or user_account.id > :after)
+                                        order by user_account.id
                                         limit :limit offset :offset
                                         """)
                         .param("now", now)
@@ -66,13 +66,13 @@ class StaffRepository {
         var content =
                 jdbc.sql(
                                 """
-                                select change.id, change.customer_id as member_id, member.email,
+                                select change.id, change.customer_id as user_id, user_account.email,
                                        change.old_role as from, change.new_role as to,
                                        change.changed_by, administrator.email as changed_by_email,
                                        change.changed_at as at
                                 from role_change change
-                                left join member on member.id = change.customer_id
-                                left join member administrator
+                                left join user_account on user_account.id = change.customer_id
+                                left join user_account administrator
                                     on administrator.id = change.changed_by
                                 where cast(:after as uuid) is null or change.id < :after
                                 order by change.id desc

@@ -8,15 +8,15 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.member.AccountBlockedException;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.LastAdministratorGuard;
-import com.winemall.user.member.Member;
-import com.winemall.user.member.MemberEventPublisher;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.NewMember;
-import com.winemall.user.member.RegisterMembersHandler;
-import com.winemall.user.member.SecurityChangePublisher;
+import com.winemall.user.users.AccountBlockedException;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.LastAdministratorGuard;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.NewUser;
+import com.winemall.user.users.RegisterUsersHandler;
+import com.winemall.user.users.SecurityChangePublisher;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.RevocationRepository;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Invites members to a role, gives it to them, takes it away, and records by whom.
+/// Invites users to a role, gives it to them, takes it away, and records by whom.
 @Component
 @Transactional
 class StaffRoleService {
@@ -41,9 +41,9 @@ class StaffRoleService {
     private final SecurityChangePublisher securityChanges;
     private final PasskeyRepository passkeys;
     private final LastAdministratorGuard administrators;
-    private final MemberRepository members;
-    private final RegisterMembersHandler registerMembers;
-    private final MemberEventPublisher events;
+    private final UserRepository users;
+    private final RegisterUsersHandler registerUsers;
+    private final UserEventPublisher events;
     private final SessionRepository sessions;
     private final RevocationRepository revocations;
     private final StaffInvitationRepository invitations;
@@ -56,9 +56,9 @@ class StaffRoleService {
             SecurityChangePublisher securityChanges,
             PasskeyRepository passkeys,
             LastAdministratorGuard administrators,
-            MemberRepository members,
-            RegisterMembersHandler registerMembers,
-            MemberEventPublisher events,
+            UserRepository users,
+            RegisterUsersHandler registerUsers,
+            UserEventPublisher events,
             SessionRepository sessions,
             RevocationRepository revocations,
             StaffInvitationRepository invitations,
@@ -69,8 +69,8 @@ class StaffRoleService {
         this.securityChanges = securityChanges;
         this.passkeys = passkeys;
         this.administrators = administrators;
-        this.members = members;
-        this.registerMembers = registerMembers;
+        this.users = users;
+        this.registerUsers = registerUsers;
         this.events = events;
         this.sessions = sessions;
         this.revocations = revocations;
@@ -80,73 +80,73 @@ class StaffRoleService {
         this.clock = clock;
     }
 
-    /// Invites a member by a link in a mail. Members who have a role already get the other one at
+    /// Invites a user by a link in a mail. Users who have a role already get the other one at
     /// once.
     ///
     /// @param unknownPasswordHash the placeholder password hash for a new account, if the address
     ///   has none
     /// @throws ProblemException `FORBIDDEN` or `LAST_ADMINISTRATOR`
-    Member invite(CustomerId invitedBy, EmailAddress email, Role role, String unknownPasswordHash) {
+    User invite(CustomerId invitedBy, EmailAddress email, Role role, String unknownPasswordHash) {
         administrators.lock(invitedBy);
-        var member =
-                members.findLockedByEmailKey(email.key())
+        var user =
+                users.findLockedByEmailKey(email.key())
                         .orElseGet(() -> register(invitedBy, email, unknownPasswordHash));
-        if (member.role() == Role.CUSTOMER) {
+        if (user.role() == Role.CUSTOMER) {
             securityChanges.reportAbout(
-                    member, SecurityChange.STAFF_INVITED, invitedBy, List.of(role));
-            sendInvitation(invitedBy, member, role);
-        } else if (member.role() != role) {
+                    user, SecurityChange.STAFF_INVITED, invitedBy, List.of(role));
+            sendInvitation(invitedBy, user, role);
+        } else if (user.role() != role) {
             securityChanges.reportAbout(
-                    member, SecurityChange.ROLE_CHANGED, invitedBy, List.of(role));
-            change(member, role, invitedBy);
+                    user, SecurityChange.ROLE_CHANGED, invitedBy, List.of(role));
+            change(user, role, invitedBy);
         }
-        return member;
+        return user;
     }
 
-    /// Creates an account with an unknown password. The member sets one through the password reset.
-    private Member register(CustomerId invitedBy, EmailAddress email, String passwordHash) {
+    /// Creates an account with an unknown password. The user sets one through the password reset.
+    private User register(CustomerId invitedBy, EmailAddress email, String passwordHash) {
         var name = email.value().substring(0, email.value().indexOf('@'));
-        var language = members.findOneById(invitedBy.value()).orElseThrow().locale();
-        return registerMembers.handle(
-                new NewMember(email, name, passwordHash, language, Role.CUSTOMER, false)
+        var language = users.findOneById(invitedBy.value()).orElseThrow().locale();
+        return registerUsers.handle(
+                new NewUser(email, name, passwordHash, language, Role.CUSTOMER, false)
                         .withLocaleAsDefault());
     }
 
-    /// Replaces the member's earlier invitation.
-    private void sendInvitation(CustomerId invitedBy, Member member, Role role) {
+    /// Replaces the user's earlier invitation.
+    private void sendInvitation(CustomerId invitedBy, User user, Role role) {
         var token = RandomToken.next();
         var now = clock.instant();
-        invitations.deleteByCustomerId(member.id().value());
+        invitations.deleteByCustomerId(user.id().value());
         // Hibernate would otherwise insert the new row before it deletes the old one.
         invitations.flush();
         invitations.saveAndFlush(
-                new StaffInvitation(member.id(), role, token, invitedBy, now.plus(INVITED_FOR)));
+                new StaffInvitation(user.id(), role, token, invitedBy, now.plus(INVITED_FOR)));
         events.publishRequest(
                 new StaffInvited(
-                        member.id(),
-                        member.version(),
-                        member.email(),
-                        member.locale().code(),
+                        user.id(),
+                        user.version(),
+                        user.email(),
+                        user.locale().code(),
                         events.seal(token),
                         now));
     }
 
-    /// Gives an invited member the role. This takes both the link and the login, because a stranger
+    /// Gives an invited user the role. This takes both the link and the login, because a stranger
     /// may have created the account for an address that is not theirs.
     ///
     /// @throws ProblemException `INVALID_LINK`
     void accept(CustomerId id, Secret token) {
         administrators.lock();
-        var member = members.findLockedById(id.value()).orElseThrow(StaffRoleService::invalidLink);
-        AccountBlockedException.check(member);
+        var user = users.findLockedById(id.value()).orElseThrow(StaffRoleService::invalidLink);
+        AccountBlockedException.check(user);
         var invitation =
                 invitations
                         .findOneById(id.value())
                         .filter(found -> found.canBeAcceptedWith(token, clock.instant()))
                         .orElseThrow(StaffRoleService::invalidLink);
         invitations.delete(invitation);
-        if (member.role() != invitation.role()) {
-            change(member, invitation.role(), invitation.invitedBy());
+        if (user.role() != invitation.role()) {
+            change(user, invitation.role(), invitation.invitedBy());
         }
     }
 
@@ -156,51 +156,51 @@ class StaffRoleService {
                 "It has expired or has been used, or is for another account");
     }
 
-    /// Takes a member's role or invitation away, and ends the invitations that the member has sent.
+    /// Takes a user's role or invitation away, and ends the invitations that the user has sent.
     /// The account stays.
     ///
-    /// @return whether the member was staff, or invited
+    /// @return whether the user was staff, or invited
     /// @throws ProblemException `FORBIDDEN` or `LAST_ADMINISTRATOR`
     boolean remove(CustomerId id, CustomerId removedBy) {
         administrators.lock(removedBy);
-        var member = members.findLockedById(id.value()).orElse(null);
-        if (member == null) {
+        var user = users.findLockedById(id.value()).orElse(null);
+        if (user == null) {
             return false;
         }
-        boolean wasStaff = member.role() != Role.CUSTOMER;
+        boolean wasStaff = user.role() != Role.CUSTOMER;
         if (wasStaff) {
-            securityChanges.reportAbout(member, SecurityChange.ROLE_REMOVED, removedBy, List.of());
-            change(member, Role.CUSTOMER, removedBy);
+            securityChanges.reportAbout(user, SecurityChange.ROLE_REMOVED, removedBy, List.of());
+            change(user, Role.CUSTOMER, removedBy);
         }
 
         boolean wasInvited = invitations.deleteByCustomerId(id.value()) > 0;
         return wasStaff || wasInvited;
     }
 
-    /// @param member the member, which must be locked, after [LastAdministratorGuard#lock()], and
+    /// @param user the user, which must be locked, after [LastAdministratorGuard#lock()], and
     ///   have another role than `to`
-    private void change(Member member, Role to, CustomerId changedBy) {
-        administrators.requireAnother(member);
+    private void change(User user, Role to, CustomerId changedBy) {
+        administrators.requireAnother(user);
         history.saveAndFlush(
-                new RoleChangeEntry(ids.next(), member, to, changedBy, clock.instant()));
+                new RoleChangeEntry(ids.next(), user, to, changedBy, clock.instant()));
         log.atInfo()
-                .addKeyValue("customerId", member.id())
-                .addKeyValue("from", member.role())
+                .addKeyValue("customerId", user.id())
+                .addKeyValue("from", user.role())
                 .addKeyValue("to", to)
                 .addKeyValue("changedBy", changedBy)
                 .log("role changed");
-        if (member.role() != Role.CUSTOMER) {
-            revocations.revoke(member.id(), member.version());
+        if (user.role() != Role.CUSTOMER) {
+            revocations.revoke(user.id(), user.version());
         }
-        recovery.recover(member);
-        member.changeRole(to);
-        members.saveAndFlush(member);
+        recovery.recover(user);
+        user.changeRole(to);
+        users.saveAndFlush(user);
         // Staff log in with their password.
-        sessions.endAllFromProviders(member.id());
-        if (!member.hasPassword()) {
+        sessions.endAllFromProviders(user.id());
+        if (!user.hasPassword()) {
             // These passkeys, and the logins with them, rest on a provider's login alone.
-            passkeys.removeAll(member.id());
-            sessions.endAllBut(null, member.id());
+            passkeys.removeAll(user.id());
+            sessions.endAllBut(null, user.id());
         }
     }
 }

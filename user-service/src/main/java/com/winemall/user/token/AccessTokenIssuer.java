@@ -11,8 +11,8 @@ import com.winemall.tokens.KeyExchange;
 import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.tokens.TokenDecoder;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.Member;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.User;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
@@ -47,59 +47,59 @@ public class AccessTokenIssuer {
         this.clock = clock;
     }
 
-    /// @param role the token's role, which may have fewer rights than the member's own role
-    public AccessToken issue(Member member, Role role, Session session) {
-        return issue(claimsOf(member, role, session), LIFETIME);
+    /// @param role the token's role, which may have fewer rights than the user's own role
+    public AccessToken issue(User user, Role role, Session session) {
+        return issue(claimsOf(user, role, session), LIFETIME);
     }
 
     /// For load tests. The token belongs to no login.
-    public AccessToken issue(Member member, Role role, Duration lifetime) {
-        return issue(claimsOf(member, role), lifetime);
+    public AccessToken issue(User user, Role role, Duration lifetime) {
+        return issue(claimsOf(user, role), lifetime);
     }
 
     /// For a customer who has just come back from a provider.
-    public AccessToken issueAfterProviderLogin(Member member, Session session) {
+    public AccessToken issueAfterProviderLogin(User user, Session session) {
         var now = clock.instant().getEpochSecond();
         var claims =
-                claimsOf(member, Role.CUSTOMER, session)
+                claimsOf(user, Role.CUSTOMER, session)
                         .claim(SessionRepository.PROVIDER_LOGIN_CLAIM, now);
         return issue(claims, LIFETIME);
     }
 
-    private JWTClaimsSet.Builder claimsOf(Member member, Role role, Session session) {
-        return claimsOf(member, role)
+    private JWTClaimsSet.Builder claimsOf(User user, Role role, Session session) {
+        return claimsOf(user, role)
                 .claim(StepUpRequiredException.AUTH_TIME_CLAIM, session.beganAt().getEpochSecond())
                 .claim(Revocation.LOGIN_CLAIM, session.id().toString())
                 .claim(Revocation.ISSUED_CLAIM, session.renewedAt().toEpochMilli());
     }
 
-    private JWTClaimsSet.Builder claimsOf(Member member, Role role) {
+    private JWTClaimsSet.Builder claimsOf(User user, Role role) {
         var claims =
                 new JWTClaimsSet.Builder()
-                        .subject(member.id().toString())
-                        .claim("name", member.name())
-                        .claim("locale", member.locale().code())
-                        .claim(Revocation.VERSION_CLAIM, member.version())
+                        .subject(user.id().toString())
+                        .claim("name", user.name())
+                        .claim("locale", user.locale().code())
+                        .claim(Revocation.VERSION_CLAIM, user.version())
                         .claim("roles", roles(role));
-        var confirmedAt = member.confirmedAt();
+        var confirmedAt = user.confirmedAt();
         if (confirmedAt == null) {
             claims.claim("email_verified", false);
         } else {
             claims.claim("confirmed_at", Date.from(confirmedAt))
-                    .claim("mailbox", mailboxOf(member));
+                    .claim("mailbox", mailboxOf(user));
         }
-        if (member.adult()) {
+        if (user.adult()) {
             claims.claim("adult", true);
         }
-        if (member.grade() != Grade.STANDARD) {
-            claims.claim(Grade.CLAIM, member.grade().name());
+        if (user.grade() != Grade.STANDARD) {
+            claims.claim(Grade.CLAIM, user.grade().name());
         }
-        if (!member.groups().isEmpty()) {
+        if (!user.groups().isEmpty()) {
             claims.claim(
                     Caller.GROUPS_CLAIM,
-                    member.groups().stream().map(CustomerGroupId::toString).toList());
+                    user.groups().stream().map(CustomerGroupId::toString).toList());
         }
-        var period = member.period();
+        var period = user.period();
         if (period.from() != null) {
             claims.claim(AccountPeriod.FROM, Date.from(period.from()));
         }
@@ -110,11 +110,11 @@ public class AccessTokenIssuer {
     }
 
     /// A keyed hash, so that services can compare mailboxes without learning an address.
-    private String mailboxOf(Member member) {
+    private String mailboxOf(User user) {
         var hash =
                 secret.hmac(
                         ServiceSecret.Purpose.MAILBOX_CLAIMS,
-                        new EmailAddress(member.email()).probableMailbox());
+                        new EmailAddress(user.email()).probableMailbox());
         return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(hash, MAILBOX_BYTES));
     }
 

@@ -28,40 +28,40 @@ class OwnLoginsIT {
     }
 
     @Test
-    void a_member_sees_the_logins_and_ends_one_with_its_tokens() {
-        var member = api.aMember();
-        var phone = api.login(member.email(), PASSWORD, "User-Agent", "Phone");
-        var listed = logins(member.bearer()).getFirst();
+    void a_user_sees_the_logins_and_ends_one_with_its_tokens() {
+        var user = api.aUser();
+        var phone = api.login(user.email(), PASSWORD, "User-Agent", "Phone");
+        var listed = logins(user.bearer()).getFirst();
 
-        var answer = end(listed, PROOF, member);
+        var answer = end(listed, PROOF, user);
 
         assertThat(listed.get("userAgent").asString()).isEqualTo("Phone");
         assertThat(answer.status()).isEqualTo(204);
         assertThat(api.isRevoked(phone.text("accessToken"))).isTrue();
         assertThat(api.refresh(phone.text("refreshToken")).status()).isEqualTo(401);
-        assertThat(api.isRevoked(member.accessToken())).isFalse();
-        assertThat(logins(member.bearer()))
+        assertThat(api.isRevoked(user.accessToken())).isFalse();
+        assertThat(logins(user.bearer()))
                 .map(it -> "active " + it.get("active") + ", current " + it.get("current"))
                 .containsExactly("active false, current false", "active true, current true");
-        assertThat(end(listed, PROOF, member).status()).isEqualTo(204);
+        assertThat(end(listed, PROOF, user).status()).isEqualTo(204);
     }
 
     @Test
-    void a_login_is_ended_only_by_its_member_and_with_the_password() {
-        var member = api.aMember();
-        var login = logins(member.bearer()).getFirst();
+    void a_login_is_ended_only_by_its_user_and_with_the_password() {
+        var user = api.aUser();
+        var login = logins(user.bearer()).getFirst();
 
-        assertThat(end(login, PROOF, api.aMember()).outcome()).isEqualTo("404 NOT_FOUND");
-        assertThat(end(login, Map.of(), member).outcome()).isEqualTo("400 INVALID_REQUEST");
-        assertThat(end(login, Map.of("password", "wrong"), member).outcome())
+        assertThat(end(login, PROOF, api.aUser()).outcome()).isEqualTo("404 NOT_FOUND");
+        assertThat(end(login, Map.of(), user).outcome()).isEqualTo("400 INVALID_REQUEST");
+        assertThat(end(login, Map.of("password", "wrong"), user).outcome())
                 .isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.isRevoked(member.accessToken())).isFalse();
+        assertThat(api.isRevoked(user.accessToken())).isFalse();
     }
 
     @Test
     void a_login_that_was_not_used_for_a_month_is_not_active() {
-        var member = api.aMember();
-        var used = api.login(member.email(), PASSWORD);
+        var user = api.aUser();
+        var used = api.login(user.email(), PASSWORD);
         clock.advance(Duration.ofDays(29));
         var renewed = api.refresh(used.text("refreshToken"));
         clock.advance(Duration.ofDays(1));

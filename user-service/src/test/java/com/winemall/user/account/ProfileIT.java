@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -59,9 +59,9 @@ class ProfileIT {
     }
 
     @Test
-    void an_administrator_looks_up_many_members_at_once() {
-        var one = api.aMember();
-        var other = api.aMember();
+    void an_administrator_looks_up_many_users_at_once() {
+        var one = api.aUser();
+        var other = api.aUser();
         var ownId = api.get("/api/users/me", other.bearer()).json().get("id").asString();
         var body =
                 Map.of(
@@ -78,25 +78,25 @@ class ProfileIT {
     }
 
     @Test
-    void staff_find_a_member_by_address() {
-        var member = api.aMember();
+    void staff_find_a_user_by_address() {
+        var user = api.aUser();
         var staff = bearer(api.administratorToken());
         var path = "/api/users?email=";
 
-        var found = api.get(path + member.email().toUpperCase(Locale.ROOT), staff);
+        var found = api.get(path + user.email().toUpperCase(Locale.ROOT), staff);
 
         assertThat(found.json())
                 .singleElement()
-                .isEqualTo(api.get("/api/users/me", member.bearer()).json());
-        assertThat(api.get(path + "no." + member.email(), staff).json()).isEmpty();
-        assertThat(api.get(path + member.email(), member.bearer()).status()).isEqualTo(403);
+                .isEqualTo(api.get("/api/users/me", user.bearer()).json());
+        assertThat(api.get(path + "no." + user.email(), staff).json()).isEmpty();
+        assertThat(api.get(path + user.email(), user.bearer()).status()).isEqualTo(403);
     }
 
     @Test
-    void staff_find_members_by_parts_of_name_or_address() {
+    void staff_find_users_by_parts_of_name_or_address() {
         var family = UUID.randomUUID().toString().substring(0, 8);
-        var exact = api.aMember();
-        var longer = api.aMember();
+        var exact = api.aUser();
+        var longer = api.aUser();
         api.patch("/api/users/me", Map.of("name", "Seo Yeon " + family), exact.bearer());
         api.patch("/api/users/me", Map.of("name", "Seo Yeon " + family + " 서연"), longer.bearer());
 
@@ -117,38 +117,38 @@ class ProfileIT {
 
     @Test
     void a_changed_name_and_language_are_published_once() {
-        var member = api.aMember();
+        var user = api.aUser();
 
         var changed =
                 api.patch(
                         "/api/users/me",
                         Map.of("name", "Bora '; --", "locale", "en"),
-                        member.bearer());
+                        user.bearer());
 
         assertThat(changed.status()).isEqualTo(200);
-        assertThat(changed.json()).isEqualTo(api.get("/api/users/me", member.bearer()).json());
+        assertThat(changed.json()).isEqualTo(api.get("/api/users/me", user.bearer()).json());
         assertThat(changed.text("name")).isEqualTo("Bora '; --");
         assertThat(changed.text("locale")).isEqualTo("en");
-        assertThat(eventsOf(member))
+        assertThat(eventsOf(user))
                 .filteredOn(CustomerChanged.class::isInstance)
                 .containsExactly(
                         new CustomerChanged(
-                                idOf(member),
+                                idOf(user),
                                 2,
-                                member.email(),
+                                user.email(),
                                 "Bora '; --",
                                 "en",
                                 clock.instant(),
-                                new Membership(List.of(), false, true, null)));
+                                new AccountState(List.of(), false, true, null)));
     }
 
     @Test
-    void a_language_is_only_a_default_until_the_member_chooses_one() {
-        var member = api.aMember();
+    void a_language_is_only_a_default_until_the_user_chooses_one() {
+        var user = api.aUser();
         var administrator = api.get("/api/users/me", bearer(api.administratorToken()));
 
-        var renamed = api.patch("/api/users/me", Map.of("name", "Bora"), member.bearer());
-        var chosen = api.patch("/api/users/me", Map.of("locale", "ko"), member.bearer());
+        var renamed = api.patch("/api/users/me", Map.of("name", "Bora"), user.bearer());
+        var chosen = api.patch("/api/users/me", Map.of("locale", "ko"), user.bearer());
 
         assertThat(administrator.text("localeIsDefault")).isEqualTo("true");
         assertThat(renamed.text("localeIsDefault")).isEqualTo("true");
@@ -157,23 +157,23 @@ class ProfileIT {
 
     @Test
     void absent_and_equal_fields_change_nothing() {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var onlyName = api.patch("/api/users/me", Map.of("name", "Bora"), member.bearer());
-        var nothing = api.patch("/api/users/me", "{}", member.bearer());
+        var onlyName = api.patch("/api/users/me", Map.of("name", "Bora"), user.bearer());
+        var nothing = api.patch("/api/users/me", "{}", user.bearer());
         var both = Map.of("name", "Bora", "locale", "ko");
-        var first = api.patch("/api/users/me", both, member.bearer());
-        var same = api.patch("/api/users/me", both, member.bearer());
+        var first = api.patch("/api/users/me", both, user.bearer());
+        var same = api.patch("/api/users/me", both, user.bearer());
 
         assertThat(onlyName.text("locale")).isEqualTo("ko");
         assertThat(nothing.json()).isEqualTo(onlyName.json());
         assertThat(same.json()).isEqualTo(first.json());
-        assertThat(eventsOf(member)).extracting(UserEvent::version).containsExactly(1L, 2L, 3L);
+        assertThat(eventsOf(user)).extracting(UserEvent::version).containsExactly(1L, 2L, 3L);
     }
 
     @Test
     void concurrent_changes_are_applied_one_after_the_other() {
-        var member = api.aMember();
+        var user = api.aUser();
 
         var answers =
                 AtOnce.run(
@@ -182,10 +182,10 @@ class ProfileIT {
                                 api.patch(
                                         "/api/users/me",
                                         Map.of("name", "Name " + number),
-                                        member.bearer()));
+                                        user.bearer()));
 
         assertThat(answers).extracting(Api.Answer::status).containsOnly(200);
-        assertThat(eventsOf(member))
+        assertThat(eventsOf(user))
                 .extracting(UserEvent::version)
                 .containsExactlyInAnyOrderElementsOf(LongStream.rangeClosed(1, 9).boxed().toList());
     }
@@ -210,9 +210,9 @@ class ProfileIT {
                 "body | []"
             })
     void an_invalid_change_is_refused_with_its_fields(String field, String body) {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var answer = api.patch("/api/users/me", body.replace('`', '"'), member.bearer());
+        var answer = api.patch("/api/users/me", body.replace('`', '"'), user.bearer());
 
         assertThat(answer.outcome()).isEqualTo("400 INVALID_REQUEST");
         assertThat(answer.json().at("/errors/0/field").asString()).isEqualTo(field);
@@ -220,38 +220,38 @@ class ProfileIT {
 
     @Test
     void an_empty_body_changes_nothing() {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var answer = api.send("PATCH", "/api/users/me", BodyPublishers.noBody(), member.bearer());
+        var answer = api.send("PATCH", "/api/users/me", BodyPublishers.noBody(), user.bearer());
 
         assertThat(answer.outcome()).isEqualTo("400 INVALID_REQUEST");
     }
 
     @Test
     void a_new_password_ends_every_login() {
-        var member = api.aMember();
-        var elsewhere = api.login(member.email(), PASSWORD).text("refreshToken");
+        var user = api.aUser();
+        var elsewhere = api.login(user.email(), PASSWORD).text("refreshToken");
 
         var changed =
                 api.patch(
                         "/api/users/me",
                         Map.of("password", NEW_PASSWORD, "currentPassword", PASSWORD),
-                        member.bearer());
+                        user.bearer());
 
         assertThat(changed.status()).isEqualTo(200);
         assertThat(changed.body()).doesNotContain("password");
-        assertThat(api.refresh(member.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.refresh(user.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.refresh(elsewhere).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.isRevoked(member.accessToken())).isTrue();
-        assertThat(api.isRevoked(api.login(member.email(), NEW_PASSWORD).text("accessToken")))
+        assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.isRevoked(user.accessToken())).isTrue();
+        assertThat(api.isRevoked(api.login(user.email(), NEW_PASSWORD).text("accessToken")))
                 .isFalse();
-        assertThat(eventsOf(member)).as("a password is not published").hasSize(1);
+        assertThat(eventsOf(user)).as("a password is not published").hasSize(1);
     }
 
     @Test
     void a_wrong_current_password_changes_nothing_at_all() {
-        var member = api.aMember();
+        var user = api.aUser();
 
         var answer =
                 api.patch(
@@ -263,20 +263,20 @@ class ProfileIT {
                                 NEW_PASSWORD,
                                 "currentPassword",
                                 "wrong"),
-                        member.bearer());
+                        user.bearer());
 
         assertThat(answer.outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.get("/api/users/me", member.bearer()).text("name")).isEqualTo("Anna");
-        assertThat(api.refresh(member.refreshToken()).status()).isEqualTo(200);
-        assertThat(api.login(member.email(), PASSWORD).status()).isEqualTo(200);
+        assertThat(api.get("/api/users/me", user.bearer()).text("name")).isEqualTo("Anna");
+        assertThat(api.refresh(user.refreshToken()).status()).isEqualTo(200);
+        assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
     }
 
     @Test
     void wrong_current_passwords_count_like_wrong_logins() {
-        var member = api.aMember();
+        var user = api.aUser();
         var guess = Map.of("password", NEW_PASSWORD, "currentPassword", "wrong");
         for (int i = 0; i < 5; i++) {
-            assertThat(api.patch("/api/users/me", guess, member.bearer()).outcome())
+            assertThat(api.patch("/api/users/me", guess, user.bearer()).outcome())
                     .isEqualTo("401 BAD_CREDENTIALS");
         }
 
@@ -284,19 +284,19 @@ class ProfileIT {
                 api.patch(
                         "/api/users/me",
                         Map.of("password", NEW_PASSWORD, "currentPassword", PASSWORD),
-                        member.bearer());
+                        user.bearer());
 
         assertThat(locked.outcome()).isEqualTo("429 LOGIN_LOCKED");
         assertThat(locked.header("Retry-After")).isEqualTo("30");
-        assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("429 LOGIN_LOCKED");
-        assertThat(api.patch("/api/users/me", Map.of("name", "Bora"), member.bearer()).status())
+        assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("429 LOGIN_LOCKED");
+        assertThat(api.patch("/api/users/me", Map.of("name", "Bora"), user.bearer()).status())
                 .as("a change without a password is not limited")
                 .isEqualTo(200);
     }
 
     @Test
     void a_password_that_changed_during_the_comparison_is_refused() {
-        var member = api.aMember();
+        var user = api.aUser();
         encoder.interrupt(() ->
                 assertThat(
                                 api.patch(
@@ -306,7 +306,7 @@ class ProfileIT {
                                                         NEW_PASSWORD,
                                                         "currentPassword",
                                                         PASSWORD),
-                                                member.bearer())
+                                                user.bearer())
                                         .status())
                         .isEqualTo(200));
 
@@ -314,23 +314,23 @@ class ProfileIT {
                 api.patch(
                         "/api/users/me",
                         Map.of("password", "yet another one", "currentPassword", PASSWORD),
-                        member.bearer());
+                        user.bearer());
 
         assertThat(late.outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.login(member.email(), NEW_PASSWORD).status()).isEqualTo(200);
+        assertThat(api.login(user.email(), NEW_PASSWORD).status()).isEqualTo(200);
     }
 
     @Test
-    void a_member_who_leaves_is_deleted_and_the_event_is_published_once() {
-        var member = api.aMember();
+    void a_user_who_leaves_is_deleted_and_the_event_is_published_once() {
+        var user = api.aUser();
 
-        var left = api.leave(member);
+        var left = api.leave(user);
 
         assertThat(left.status()).isEqualTo(204);
         assertThat(left.body()).isEmpty();
-        assertThat(api.get("/api/users/me", member.bearer()).outcome())
+        assertThat(api.get("/api/users/me", user.bearer()).outcome())
                 .isEqualTo("401 UNAUTHENTICATED");
-        assertThat(api.patch("/api/users/me", Map.of("name", "B"), member.bearer()).outcome())
+        assertThat(api.patch("/api/users/me", Map.of("name", "B"), user.bearer()).outcome())
                 .isEqualTo("401 UNAUTHENTICATED");
         assertThat(
                         api.patch(
@@ -340,13 +340,13 @@ class ProfileIT {
                                                 NEW_PASSWORD,
                                                 "currentPassword",
                                                 PASSWORD),
-                                        member.bearer())
+                                        user.bearer())
                                 .outcome())
                 .isEqualTo("401 UNAUTHENTICATED");
-        assertThat(api.leave(member).outcome()).isEqualTo("401 UNAUTHENTICATED");
-        assertThat(api.refresh(member.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(eventsOf(member))
+        assertThat(api.leave(user).outcome()).isEqualTo("401 UNAUTHENTICATED");
+        assertThat(api.refresh(user.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(eventsOf(user))
                 .filteredOn(event -> !(event instanceof CustomerRegistered))
                 .singleElement()
                 .isInstanceOfSatisfying(
@@ -355,98 +355,98 @@ class ProfileIT {
                             assertThat(event)
                                     .usingRecursiveComparison()
                                     .ignoringFields("contact")
-                                    .isEqualTo(new CustomerLeft(idOf(member), 2, clock.instant()));
-                            assertThat(event.contact().email()).isEqualTo(member.email());
+                                    .isEqualTo(new CustomerLeft(idOf(user), 2, clock.instant()));
+                            assertThat(event.contact().email()).isEqualTo(user.email());
                         });
-        assertThat(rowsOf(member)).isZero();
+        assertThat(rowsOf(user)).isZero();
     }
 
     @Test
-    void the_address_of_a_member_who_left_is_free_for_another_account() {
-        var member = api.aMember();
-        api.leave(member);
+    void the_address_of_a_user_who_left_is_free_for_another_account() {
+        var user = api.aUser();
+        api.leave(user);
 
-        var next = api.post("/api/users", signUpOf(member.email()));
+        var next = api.post("/api/users", signUpOf(user.email()));
 
         assertThat(next.status()).isEqualTo(201);
-        assertThat(next.text("id")).isNotEqualTo(member.id());
-        assertThat(api.get("/api/users/me", member.bearer()).outcome())
+        assertThat(next.text("id")).isNotEqualTo(user.id());
+        assertThat(api.get("/api/users/me", user.bearer()).outcome())
                 .isEqualTo("401 UNAUTHENTICATED");
     }
 
     @Test
     void leaving_revokes_the_access_tokens_and_a_new_name_does_not() {
-        var member = api.aMember();
-        api.patch("/api/users/me", Map.of("name", "Another"), member.bearer());
-        var newer = api.login(member.email(), PASSWORD).text("accessToken");
-        assertThat(api.isRevoked(member.accessToken())).isFalse();
+        var user = api.aUser();
+        api.patch("/api/users/me", Map.of("name", "Another"), user.bearer());
+        var newer = api.login(user.email(), PASSWORD).text("accessToken");
+        assertThat(api.isRevoked(user.accessToken())).isFalse();
 
-        assertThat(api.leave(member).status()).isEqualTo(204);
+        assertThat(api.leave(user).status()).isEqualTo(204);
 
-        assertThat(List.of(member.accessToken(), newer)).allMatch(api::isRevoked);
+        assertThat(List.of(user.accessToken(), newer)).allMatch(api::isRevoked);
     }
 
     @Test
     void leaving_needs_the_password() {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var without = api.delete("/api/users/me", member.bearer());
+        var without = api.delete("/api/users/me", user.bearer());
         var wrong =
                 api.send(
                         "DELETE",
                         "/api/users/me",
                         BodyPublishers.ofString("{\"password\":\"wrong\"}"),
-                        member.bearer());
+                        user.bearer());
 
         assertThat(without.outcome()).isEqualTo("400 INVALID_REQUEST");
         assertThat(wrong.outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.get("/api/users/me", member.bearer()).status()).isEqualTo(200);
-        assertThat(eventsOf(member)).hasSize(1);
+        assertThat(api.get("/api/users/me", user.bearer()).status()).isEqualTo(200);
+        assertThat(eventsOf(user)).hasSize(1);
     }
 
     @Test
     void concurrent_requests_to_leave_have_one_effect() {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var answers = AtOnce.run(6, _ -> api.leave(member));
+        var answers = AtOnce.run(6, _ -> api.leave(user));
 
         assertThat(answers.stream().map(Api.Answer::outcome))
                 .containsOnlyOnce("204")
                 .isSubsetOf("204", "401 UNAUTHENTICATED", "401 BAD_CREDENTIALS");
-        assertThat(eventsOf(member)).filteredOn(CustomerLeft.class::isInstance).hasSize(1);
+        assertThat(eventsOf(user)).filteredOn(CustomerLeft.class::isInstance).hasSize(1);
     }
 
     @Test
     void a_profile_is_visible_to_its_owner_and_to_administrators() {
-        var member = api.aMember();
-        var other = api.aMember();
+        var user = api.aUser();
+        var other = api.aUser();
         var administrator = bearer(api.administratorToken());
-        var path = "/api/users/" + member.id();
+        var path = "/api/users/" + user.id();
 
-        assertThat(api.get(path, member.bearer()).text("email")).isEqualTo(member.email());
-        assertThat(api.get(path, administrator).text("email")).isEqualTo(member.email());
+        assertThat(api.get(path, user.bearer()).text("email")).isEqualTo(user.email());
+        assertThat(api.get(path, administrator).text("email")).isEqualTo(user.email());
         assertThat(api.get(path, other.bearer()).outcome()).isEqualTo("404 NOT_FOUND");
         assertThat(api.get("/api/users/" + UUID.randomUUID(), administrator).outcome())
                 .isEqualTo("404 NOT_FOUND");
-        assertThat(api.get("/api/users/not-an-id", member.bearer()).outcome())
+        assertThat(api.get("/api/users/not-an-id", user.bearer()).outcome())
                 .isEqualTo("400 INVALID_REQUEST");
-        assertThat(api.post("/api/users/me", "{}", member.bearer()).outcome())
+        assertThat(api.post("/api/users/me", "{}", user.bearer()).outcome())
                 .isEqualTo("405 METHOD_NOT_ALLOWED");
     }
 
     @Test
     void the_event_about_leaving_has_the_next_version() {
-        var member = api.aMember();
-        api.patch("/api/users/me", Map.of("name", "Bora"), member.bearer());
+        var user = api.aUser();
+        api.patch("/api/users/me", Map.of("name", "Bora"), user.bearer());
         clock.advance(Duration.ofSeconds(1));
 
-        api.leave(member);
+        api.leave(user);
 
-        assertThat(eventsOf(member)).extracting(UserEvent::version).containsExactly(1L, 2L, 3L);
+        assertThat(eventsOf(user)).extracting(UserEvent::version).containsExactly(1L, 2L, 3L);
     }
 
     @Test
-    void no_table_has_the_address_of_a_member_who_has_left() {
+    void no_table_has_the_address_of_a_user_who_has_left() {
         var email = Api.anAddress();
         String[] key = {"Idempotency-Key", UUID.randomUUID().toString()};
         var id = api.post("/api/users", Api.signUpOf(email), key).text("id");
@@ -470,22 +470,22 @@ class ProfileIT {
                 .isEqualTo("422 IDEMPOTENCY_KEY_REUSED");
     }
 
-    private List<UserEvent> eventsOf(Api.Account member) {
-        return events.about(member.id());
+    private List<UserEvent> eventsOf(Api.Account user) {
+        return events.about(user.id());
     }
 
-    private int rowsOf(Api.Account member) {
+    private int rowsOf(Api.Account user) {
         return jdbc.sql(
                         """
-                        select (select count(*) from member where id = :id)
+                        select (select count(*) from user_account where id = :id)
                              + (select count(*) from refresh_family where customer_id = :id)
                         """)
-                .param("id", UUID.fromString(member.id()))
+                .param("id", UUID.fromString(user.id()))
                 .query(Integer.class)
                 .single();
     }
 
-    private static CustomerId idOf(Api.Account member) {
-        return new CustomerId(UUID.fromString(member.id()));
+    private static CustomerId idOf(Api.Account user) {
+        return new CustomerId(UUID.fromString(user.id()));
     }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -18,9 +18,9 @@ import com.winemall.user.AtOnce;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.WatchedEncoder;
-import com.winemall.user.member.EmailAddress;
-import com.winemall.user.member.NewMember;
-import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.NewUser;
+import com.winemall.user.users.RegisterUsersHandler;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ class SignUpIT {
     private final JdbcClient jdbc;
     private final WatchedEncoder encoder;
     private final TestClock clock;
-    private final RegisterMembersHandler registerMembers;
+    private final RegisterUsersHandler registerUsers;
     private final TransactionOperations transaction;
     private final UserEvents events;
 
@@ -51,13 +51,13 @@ class SignUpIT {
             JdbcClient jdbc,
             WatchedEncoder encoder,
             TestClock clock,
-            RegisterMembersHandler registerMembers,
+            RegisterUsersHandler registerUsers,
             TransactionOperations transaction) {
         this.api = api;
         this.jdbc = jdbc;
         this.encoder = encoder;
         this.clock = clock;
-        this.registerMembers = registerMembers;
+        this.registerUsers = registerUsers;
         this.transaction = transaction;
         this.events = new UserEvents(jdbc);
     }
@@ -124,7 +124,7 @@ class SignUpIT {
                                 "Anna",
                                 "en",
                                 clock.instant(),
-                                new Membership(List.of(), false, true, null)));
+                                new AccountState(List.of(), false, true, null)));
         var record = events.records().stream().filter(sent -> sent.key().equals(id)).findFirst();
         assertThat(TestTopic.header(record.orElseThrow(), "ce_id")).isEqualTo(id + "/1");
     }
@@ -181,9 +181,9 @@ class SignUpIT {
     }
 
     @Test
-    void a_member_and_the_event_are_committed_together_or_not_at_all() {
+    void a_user_and_the_event_are_committed_together_or_not_at_all() {
         var wanted =
-                new NewMember(
+                new NewUser(
                         new EmailAddress(anAddress()),
                         "Anna",
                         "hash",
@@ -193,15 +193,15 @@ class SignUpIT {
 
         var id =
                 transaction.execute(status -> {
-                    var member = registerMembers.handle(List.of(wanted)).getFirst();
-                    assertThat(events.waiting(member.id().toString())).isEqualTo(1);
+                    var user = registerUsers.handle(List.of(wanted)).getFirst();
+                    assertThat(events.waiting(user.id().toString())).isEqualTo(1);
                     status.setRollbackOnly();
-                    return member.id();
+                    return user.id();
                 });
 
         assertThat(events.waiting(id.toString())).isZero();
         assertThat(
-                        jdbc.sql("select count(*) from member where id = :id")
+                        jdbc.sql("select count(*) from user_account where id = :id")
                                 .param("id", id.value())
                                 .query(Integer.class)
                                 .single())
@@ -227,7 +227,7 @@ class SignUpIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "Robert'); drop table member; --",
+                "Robert'); drop table user_account; --",
                 "<script>alert(\"1\")</script>",
                 "{a,\"b\",NULL,\\\\}",
                 "김포도 🍷👩‍👩‍👧",
@@ -361,7 +361,7 @@ class SignUpIT {
     }
 
     @Test
-    void the_same_request_sent_many_times_at_once_creates_one_member() {
+    void the_same_request_sent_many_times_at_once_creates_one_user() {
         var body = signUpOf(anAddress());
         var key = UUID.randomUUID().toString();
 
@@ -392,14 +392,14 @@ class SignUpIT {
         var rows =
                 jdbc.sql(
                                 """
-                                select row_to_json(m)::text from member m
+                                select row_to_json(m)::text from user_account m
                                 union all select row_to_json(k)::text from idempotency_key k
                                 """)
                         .query(String.class)
                         .list();
         assertThat(rows).noneMatch(row -> row.contains(password));
         assertThat(
-                        jdbc.sql("select password_hash from member where email = :email")
+                        jdbc.sql("select password_hash from user_account where email = :email")
                                 .param("email", email)
                                 .query(String.class)
                                 .single())

@@ -9,8 +9,8 @@ import com.winemall.user.Api;
 import com.winemall.user.AtOnce;
 import com.winemall.user.UserServiceTest;
 import com.winemall.user.admin.FirstAdministratorInitializer.AdminSettings;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.RegisterUsersHandler;
 import com.winemall.user.password.PasswordHasher;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -22,20 +22,20 @@ class FirstAdministratorInitializerIT {
 
     private final Api api;
     private final Environment environment;
-    private final MemberRepository members;
-    private final RegisterMembersHandler registerMembers;
+    private final UserRepository users;
+    private final RegisterUsersHandler registerUsers;
     private final PasswordHasher passwords;
 
     FirstAdministratorInitializerIT(
             Api api,
             Environment environment,
-            MemberRepository members,
-            RegisterMembersHandler registerMembers,
+            UserRepository users,
+            RegisterUsersHandler registerUsers,
             PasswordHasher passwords) {
         this.api = api;
         this.environment = environment;
-        this.members = members;
-        this.registerMembers = registerMembers;
+        this.users = users;
+        this.registerUsers = registerUsers;
         this.passwords = passwords;
     }
 
@@ -54,23 +54,23 @@ class FirstAdministratorInitializerIT {
                     start("chief@example.test", "password of instance " + instance);
                     return instance;
                 });
-        var first = members.findByEmailKey("chief@example.test").orElseThrow();
+        var first = users.findByEmailKey("chief@example.test").orElseThrow();
 
         start("Chief@Example.test", "changed in the configuration");
 
-        var still = members.findByEmailKey("chief@example.test").orElseThrow();
+        var still = users.findByEmailKey("chief@example.test").orElseThrow();
         assertThat(still.id()).isEqualTo(first.id());
         assertThat(still.passwordHash()).isEqualTo(first.passwordHash());
         assertThat(still.role()).isEqualTo(Role.ADMIN);
     }
 
     @Test
-    void an_existing_member_does_not_become_administrator() {
-        var member = api.aMember();
+    void an_existing_user_does_not_become_administrator() {
+        var user = api.aUser();
 
-        start(member.email(), "a fine password");
+        start(user.email(), "a fine password");
 
-        assertThat(members.findByEmailKey(member.email().toLowerCase(Locale.ROOT)))
+        assertThat(users.findByEmailKey(user.email().toLowerCase(Locale.ROOT)))
                 .hasValueSatisfying(same -> assertThat(same.role()).isEqualTo(Role.CUSTOMER));
     }
 
@@ -78,8 +78,8 @@ class FirstAdministratorInitializerIT {
         new FirstAdministratorInitializer(
                         new AdminSettings(email, new Secret(password)),
                         environment,
-                        members,
-                        registerMembers,
+                        users,
+                        registerUsers,
                         passwords)
                 .run(new DefaultApplicationArguments());
     }

@@ -46,19 +46,19 @@ class ResetPasswordCommandIT {
 
     @Test
     void the_printed_token_sets_a_new_password_and_the_second_factor_is_gone() {
-        var member = api.aMember();
-        api.confirmed(member);
-        api.post("/api/users/me/second-factor", Map.of("password", Api.PASSWORD), member.bearer());
+        var user = api.aUser();
+        api.confirmed(user);
+        api.post("/api/users/me/second-factor", Map.of("password", Api.PASSWORD), user.bearer());
 
-        var token = ResetPasswordCommand.createToken(service, member.email()).orElseThrow();
+        var token = ResetPasswordCommand.createToken(service, user.email()).orElseThrow();
 
         var body = Map.of("token", token.value(), "password", "a new password altogether");
         assertThat(api.send("PUT", "/api/auth/password-resets", Api.json(body)).status())
                 .isEqualTo(204);
-        assertThat(api.login(member.email(), "a new password altogether").status()).isEqualTo(200);
+        assertThat(api.login(user.email(), "a new password altogether").status()).isEqualTo(200);
         assertThat(
                         jdbc.sql("select count(*) from second_factor where customer_id = :id")
-                                .param("id", UUID.fromString(member.id()))
+                                .param("id", UUID.fromString(user.id()))
                                 .query(Integer.class)
                                 .single())
                 .isZero();

@@ -87,7 +87,7 @@ class ApiKeyIT {
                                 .text("accessToken"));
         var invitation = Map.of("email", Api.anAddress(), "role", "CELLAR");
 
-        assertThat(api.get("/api/users/" + api.aMember().id(), key).status()).isEqualTo(200);
+        assertThat(api.get("/api/users/" + api.aUser().id(), key).status()).isEqualTo(200);
         assertThat(create(key, "CELLAR").status()).isEqualTo(403);
         assertThat(api.post("/api/staff", invitation, key).status()).isEqualTo(403);
         assertThat(api.get("/api/users/me", key).status()).isEqualTo(403);

@@ -34,7 +34,7 @@ class MarketingIT {
         var signUp = new HashMap<>(Api.signUpOf(email));
         signUp.put("marketing", true);
         var id = api.post("/api/users", signUp).text("id");
-        assertThat(events.membership(id).marketing()).isNull();
+        assertThat(events.accountState(id).marketing()).isNull();
 
         confirm(id);
 
@@ -45,16 +45,16 @@ class MarketingIT {
 
     @Test
     void one_click_withdraws_the_consent_without_a_login_and_opening_the_link_does_not() {
-        var member = api.aMember(email);
-        confirm(member.id());
-        assertThat(api.get("/api/users/me", member.bearer()).body())
+        var user = api.aUser(email);
+        confirm(user.id());
+        assertThat(api.get("/api/users/me", user.bearer()).body())
                 .doesNotContain("marketingConsentAt");
-        api.put("/api/users/me/marketing", Map.of("agreed", true), member.bearer());
-        var token = decision(member.id()).unsubscribeToken();
+        api.put("/api/users/me/marketing", Map.of("agreed", true), user.bearer());
+        var token = decision(user.id()).unsubscribeToken();
 
         assertThat(api.get(UNSUBSCRIBE + token).header("Location"))
                 .isEqualTo("/unsubscribe?token=" + token);
-        assertThat(decision(member.id()).agreed()).isTrue();
+        assertThat(decision(user.id()).agreed()).isTrue();
 
         assertThat(click(token)).isEqualTo("204");
         var parts =
@@ -69,9 +69,9 @@ class MarketingIT {
                                 .outcome())
                 .isEqualTo("204");
 
-        assertThat(decision(member.id()).agreed()).isFalse();
+        assertThat(decision(user.id()).agreed()).isFalse();
         assertThat(
-                        api.get("/api/users/me/record", member.bearer())
+                        api.get("/api/users/me/record", user.bearer())
                                 .json()
                                 .findValuesAsString("source"))
                 .containsExactly("LINK", "ACCOUNT");
@@ -80,26 +80,26 @@ class MarketingIT {
 
     @Test
     void a_minor_loses_the_consent_and_can_agree_again_only_as_an_adult() {
-        var member = api.aMember(email);
-        confirm(member.id());
+        var user = api.aUser(email);
+        confirm(user.id());
         var consentPath = "/api/users/me/marketing";
         var check = "/api/users/me/identification";
-        api.put(consentPath, Map.of("agreed", true), member.bearer());
+        api.put(consentPath, Map.of("agreed", true), user.bearer());
 
-        api.post(check, Map.of("token", "tok_minor"), member.bearer());
-        api.put(consentPath, Map.of("agreed", false), member.bearer());
+        api.post(check, Map.of("token", "tok_minor"), user.bearer());
+        api.put(consentPath, Map.of("agreed", false), user.bearer());
         api.importCustomers("", "Email,OPTIN_TIME\n" + email + ",2024-03-01");
 
-        assertThat(api.put(consentPath, Map.of("agreed", true), member.bearer()).outcome())
+        assertThat(api.put(consentPath, Map.of("agreed", true), user.bearer()).outcome())
                 .isEqualTo("403 UNDER_AGE");
-        assertThat(events.membership(member.id()).marketing()).isNull();
-        assertThat(events.membership(member.id()).minor()).isTrue();
+        assertThat(events.accountState(user.id()).marketing()).isNull();
+        assertThat(events.accountState(user.id()).minor()).isTrue();
 
-        api.post(check, Map.of("token", "tok_adult"), member.bearer());
-        assertThat(events.membership(member.id()).minor()).isNull();
-        api.put(consentPath, Map.of("agreed", true), member.bearer());
+        api.post(check, Map.of("token", "tok_adult"), user.bearer());
+        assertThat(events.accountState(user.id()).minor()).isNull();
+        api.put(consentPath, Map.of("agreed", true), user.bearer());
 
-        assertThat(decision(member.id()).agreed()).isTrue();
+        assertThat(decision(user.id()).agreed()).isTrue();
     }
 
     /// As a mail program sends it (RFC 8058).
@@ -118,6 +118,6 @@ class MarketingIT {
     }
 
     private MarketingDecision decision(String id) {
-        return Objects.requireNonNull(events.membership(id).marketing());
+        return Objects.requireNonNull(events.accountState(id).marketing());
     }
 }

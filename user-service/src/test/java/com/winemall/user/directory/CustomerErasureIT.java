@@ -40,7 +40,7 @@ class CustomerErasureIT {
         this.clock = clock;
         this.orders = orders;
         events = new UserEvents(jdbc);
-        customer = api.aMember();
+        customer = api.aUser();
         admin = bearer(api.administratorToken());
         orders.setRunningSales(customer.id(), "[]");
     }
@@ -107,15 +107,15 @@ class CustomerErasureIT {
 
     @Test
     void nothing_is_erased_if_the_lookup_of_sales_fails() {
-        var unknownToOrders = api.aMember();
+        var unknownToOrders = api.aUser();
 
         assertThat(erase(unknownToOrders, admin).outcome()).isEqualTo("503 SERVICE_UNAVAILABLE");
         assertThat(exists(unknownToOrders)).isTrue();
     }
 
     private Account aClerk() {
-        var clerk = api.confirmed(api.aMember());
-        jdbc.sql("update member set role = 'SUPPORT' where id = ?::uuid")
+        var clerk = api.confirmed(api.aUser());
+        jdbc.sql("update user_account set role = 'SUPPORT' where id = ?::uuid")
                 .param(clerk.id())
                 .update();
         return clerk;

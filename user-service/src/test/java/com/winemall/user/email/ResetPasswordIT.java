@@ -39,20 +39,20 @@ class ResetPasswordIT {
 
     @Test
     void the_link_of_the_mail_sets_a_new_password_and_ends_all_logins() {
-        var member = api.aMember();
+        var user = api.aUser();
         for (int i = 0; i < 5; i++) {
-            api.login(member.email(), "forgotten");
+            api.login(user.email(), "forgotten");
         }
-        var token = requestLink(member);
+        var token = requestLink(user);
 
         var reset = reset(token, NEW_PASSWORD);
 
         assertThat(reset.status()).isEqualTo(204);
-        assertThat(api.refresh(member.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.login(member.email(), NEW_PASSWORD).status())
+        assertThat(api.refresh(user.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.login(user.email(), NEW_PASSWORD).status())
                 .as("the wait after wrong passwords is over")
                 .isEqualTo(200);
-        assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(reset(token, "yet another password").outcome()).isEqualTo("400 INVALID_LINK");
     }
 
@@ -60,7 +60,7 @@ class ResetPasswordIT {
     void an_unknown_address_gets_the_same_response_and_no_mail(@Autowired JdbcClient jdbc) {
         var address = Api.anAddress();
 
-        var known = api.post("/api/auth/password-resets", Map.of("email", api.aMember().email()));
+        var known = api.post("/api/auth/password-resets", Map.of("email", api.aUser().email()));
         var unknown = api.post("/api/auth/password-resets", Map.of("email", address));
 
         assertThat(known.status()).isEqualTo(202);
@@ -71,19 +71,19 @@ class ResetPasswordIT {
 
     @Test
     void a_link_expires_after_an_hour_and_a_short_password_is_refused() {
-        var member = api.aMember();
-        var token = requestLink(member);
+        var user = api.aUser();
+        var token = requestLink(user);
 
         assertThat(reset(token, "short").outcome()).isEqualTo("400 INVALID_REQUEST");
         clock.advance(Duration.ofHours(1));
         assertThat(reset(token, NEW_PASSWORD).outcome()).isEqualTo("400 INVALID_LINK");
 
-        assertThat(api.login(member.email(), PASSWORD).status()).isEqualTo(200);
+        assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
     }
 
     @Test
     void of_many_uses_at_once_one_succeeds() {
-        var token = requestLink(api.aMember());
+        var token = requestLink(api.aUser());
 
         var answers = AtOnce.run(6, number -> reset(token, NEW_PASSWORD + number));
 
@@ -94,28 +94,28 @@ class ResetPasswordIT {
 
     @Test
     void a_link_to_confirm_an_address_does_not_reset_a_password() {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        assertThat(reset(events.tokens(member.id()).getFirst(), NEW_PASSWORD).outcome())
+        assertThat(reset(events.tokens(user.id()).getFirst(), NEW_PASSWORD).outcome())
                 .isEqualTo("400 INVALID_LINK");
     }
 
     @Test
     void a_reset_confirms_the_address() {
-        var member = api.aMember();
-        var token = requestLink(member);
-        assertThat(isConfirmed(member, PASSWORD)).isFalse();
+        var user = api.aUser();
+        var token = requestLink(user);
+        assertThat(isConfirmed(user, PASSWORD)).isFalse();
 
         reset(token, NEW_PASSWORD);
 
-        assertThat(isConfirmed(member, NEW_PASSWORD)).isTrue();
+        assertThat(isConfirmed(user, NEW_PASSWORD)).isTrue();
     }
 
     @Test
     void a_reset_works_but_does_not_confirm_a_second_account_of_a_mailbox() {
-        var owner = api.aMember();
+        var owner = api.aUser();
         reset(requestLink(owner), NEW_PASSWORD);
-        var tagged = api.aMember(owner.email().replace("@", "+2@"));
+        var tagged = api.aUser(owner.email().replace("@", "+2@"));
 
         var reset = reset(requestLink(tagged), NEW_PASSWORD);
 
@@ -123,16 +123,16 @@ class ResetPasswordIT {
         assertThat(isConfirmed(tagged, NEW_PASSWORD)).isFalse();
     }
 
-    private boolean isConfirmed(Api.Account member, String password) {
-        var token = api.login(member.email(), password).text("accessToken");
+    private boolean isConfirmed(Api.Account user, String password) {
+        var token = api.login(user.email(), password).text("accessToken");
         return api.get("/api/users/me", Api.bearer(token)).json().get("emailConfirmed").asBoolean();
     }
 
-    private String requestLink(Api.Account member) {
+    private String requestLink(Api.Account user) {
         api.post(
                 "/api/auth/password-resets",
-                Map.of("email", member.email().toUpperCase(Locale.ROOT)));
-        return events.tokens(member.id()).getLast();
+                Map.of("email", user.email().toUpperCase(Locale.ROOT)));
+        return events.tokens(user.id()).getLast();
     }
 
     private Api.Answer reset(String token, String password) {

@@ -71,9 +71,9 @@ class VipIT {
 
     @Test
     void a_paid_order_of_a_hundred_bottles_makes_its_customer_vip_once() {
-        var member = api.aMember();
-        var order = paid(member, 100);
-        var another = paid(member, 999);
+        var user = api.aUser();
+        var order = paid(user, 100);
+        var another = paid(user, 999);
 
         orders.send("the-order", order);
         awaitHandled(order);
@@ -81,28 +81,28 @@ class VipIT {
         orders.send(another);
         awaitHandled(order, another);
 
-        assertThat(gradeOf(member)).isEqualTo("VIP");
-        var event = vipEvents(member);
+        assertThat(gradeOf(user)).isEqualTo("VIP");
+        var event = vipEvents(user);
         assertThat(event).hasSize(1);
         assertThat(event.getFirst().orderId()).isEqualTo(order.orderId());
-        assertThat(event.getFirst().version()).isEqualTo(versionOf(member));
+        assertThat(event.getFirst().version()).isEqualTo(versionOf(user));
     }
 
     @Test
     void the_audit_expects_the_mail_to_a_vip_for_thirty_days_of_the_services_clock(
             @Autowired TestClock clock) {
         clock.advance(Duration.ofDays(40));
-        var member = api.aMember();
-        var order = paid(member, 100);
-        var facts = "/audit/members?ids=" + member.id();
+        var user = api.aUser();
+        var order = paid(user, 100);
+        var facts = "/audit/users?ids=" + user.id();
 
         orders.send(order);
         awaitHandled(order);
 
-        assertThat(audited("/audit/changes?since=" + clock.instant())).contains(member.id());
+        assertThat(audited("/audit/changes?since=" + clock.instant())).contains(user.id());
         assertThat(audited(facts)).contains("BECAME_VIP");
         clock.advance(Duration.ofDays(30));
-        assertThat(audited(facts)).contains(member.id()).doesNotContain("BECAME_VIP");
+        assertThat(audited(facts)).contains(user.id()).doesNotContain("BECAME_VIP");
     }
 
     private String audited(String path) {
@@ -111,37 +111,37 @@ class VipIT {
 
     @Test
     void the_grade_ends_when_no_large_order_is_left() {
-        var member = api.aMember();
-        var first = paid(member, 100);
-        var second = paid(member, 120);
+        var user = api.aUser();
+        var first = paid(user, 100);
+        var second = paid(user, 120);
         Stream.of(first, second, cancelled(first), reduced(second, 100)).forEach(orders::send);
         awaitHandled(first, second);
-        assertThat(gradeOf(member)).isEqualTo("VIP");
+        assertThat(gradeOf(user)).isEqualTo("VIP");
 
         Stream.of(reduced(second, 99), reduced(second, 100), first, second).forEach(orders::send);
         awaitHandled(first, second);
 
-        assertThat(gradeOf(member)).isEqualTo("STANDARD");
+        assertThat(gradeOf(user)).isEqualTo("STANDARD");
     }
 
     @Test
     void the_grade_ends_when_all_money_is_refunded_without_the_bottles() {
-        var member = api.aMember();
-        var order = paid(member, 100);
+        var user = api.aUser();
+        var order = paid(user, 100);
         Stream.of(order, refunded(order, false)).forEach(orders::send);
         awaitHandled(order);
-        assertThat(gradeOf(member)).isEqualTo("VIP");
+        assertThat(gradeOf(user)).isEqualTo("VIP");
 
         orders.send(refunded(order, true));
         awaitHandled(order);
 
-        assertThat(gradeOf(member)).isEqualTo("STANDARD");
+        assertThat(gradeOf(user)).isEqualTo("STANDARD");
     }
 
     @Test
     void the_grade_ends_when_all_money_is_charged_back() {
-        var member = api.aMember();
-        var order = paid(member, 100);
+        var user = api.aUser();
+        var order = paid(user, 100);
 
         orders.send(order);
         orders.send(
@@ -149,21 +149,21 @@ class VipIT {
                         order.orderId(), 9, 1_000_000, true, Instant.now()));
         awaitHandled(order);
 
-        assertThat(gradeOf(member)).isEqualTo("STANDARD");
+        assertThat(gradeOf(user)).isEqualTo("STANDARD");
     }
 
     @Test
     void a_cancellation_that_overtakes_the_payment_prevents_the_grade() {
-        var member = api.aMember();
-        var order = paid(member, 100);
+        var user = api.aUser();
+        var order = paid(user, 100);
 
         orders.send(cancelled(order));
         awaitHandled(order);
         orders.send(order);
         awaitHandled(order);
 
-        assertThat(gradeOf(member)).isEqualTo("STANDARD");
-        assertThat(vipEvents(member)).isEmpty();
+        assertThat(gradeOf(user)).isEqualTo("STANDARD");
+        assertThat(vipEvents(user)).isEmpty();
     }
 
     private static OrderEvent cancelled(OrderPaid order) {
@@ -205,7 +205,7 @@ class VipIT {
 
     @Test
     void cases_count_with_their_bottles() {
-        var member = api.aMember();
+        var user = api.aUser();
         var wine = new ProductId(new UUID(0, 1));
         var cases =
                 new Purchase(
@@ -224,7 +224,7 @@ class VipIT {
                 new OrderPaid(
                         new OrderId(UUID.randomUUID()),
                         7,
-                        new CustomerId(UUID.fromString(member.id())),
+                        new CustomerId(UUID.fromString(user.id())),
                         18,
                         1_000_000,
                         Instant.now(),
@@ -233,11 +233,11 @@ class VipIT {
         orders.send(order);
         orders.send(casesLeft(order, wine, 17));
         awaitHandled(order);
-        assertThat(gradeOf(member)).isEqualTo("VIP");
+        assertThat(gradeOf(user)).isEqualTo("VIP");
 
         orders.send(casesLeft(order, wine, 16));
         awaitHandled(order);
-        assertThat(gradeOf(member)).isEqualTo("STANDARD");
+        assertThat(gradeOf(user)).isEqualTo("STANDARD");
     }
 
     private static OrderEvent casesLeft(OrderPaid order, ProductId wine, int cases) {
@@ -256,19 +256,19 @@ class VipIT {
 
     @Test
     void orders_are_not_added_up() {
-        var member = api.aMember();
-        var sent = new OrderPaid[] {paid(member, 99), paid(member, 60), paid(member, 60)};
+        var user = api.aUser();
+        var sent = new OrderPaid[] {paid(user, 99), paid(user, 60), paid(user, 60)};
 
         Stream.of(sent).forEach(orders::send);
         awaitHandled(sent);
 
-        assertThat(gradeOf(member)).isEqualTo("STANDARD");
-        assertThat(vipEvents(member)).isEmpty();
+        assertThat(gradeOf(user)).isEqualTo("STANDARD");
+        assertThat(vipEvents(user)).isEmpty();
     }
 
     @Test
-    void members_who_have_left_are_skipped() {
-        var gone = api.aMember();
+    void users_who_have_left_are_skipped() {
+        var gone = api.aUser();
         assertThat(api.leave(gone).status()).isEqualTo(204);
 
         var order = paid(gone, 100);
@@ -281,11 +281,11 @@ class VipIT {
 
     @Test
     void orders_during_a_database_outage_are_handled_afterwards() {
-        var members = Stream.generate(api::aMember).limit(10).toList();
+        var users = Stream.generate(api::aUser).limit(10).toList();
         var polls = meters.get("winemall.poll.records").tag("consumer", "vip").summary();
         // The first poll of a partition reads the handled offsets from the database, and would fail
         // before it is counted. These small orders reach all partitions beforehand.
-        var small = Stream.generate(() -> paid(members.getFirst(), 1)).limit(64).toList();
+        var small = Stream.generate(() -> paid(users.getFirst(), 1)).limit(64).toList();
         double records = polls.totalAmount() + small.size();
         small.forEach(orders::send);
         await().atMost(TIMEOUT).until(() -> polls.totalAmount() >= records);
@@ -294,7 +294,7 @@ class VipIT {
 
         database.shut();
         try {
-            members.forEach(member -> orders.send(paid(member, 100)));
+            users.forEach(user -> orders.send(paid(user, 100)));
             await("a second try").atMost(TIMEOUT).until(() -> polls.count() >= before + 2);
         } finally {
             database.open();
@@ -303,23 +303,23 @@ class VipIT {
         // The test shares the connections that the outage has broken.
         await().atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(DataAccessException.class)
-                .until(() -> countVips(members) == members.size());
-        assertThat(members)
-                .allSatisfy(member -> {
-                    assertThat(vipEvents(member)).hasSize(1);
-                    assertThat(versionOf(member)).isEqualTo(2);
+                .until(() -> countVips(users) == users.size());
+        assertThat(users)
+                .allSatisfy(user -> {
+                    assertThat(vipEvents(user)).hasSize(1);
+                    assertThat(versionOf(user)).isEqualTo(2);
                 });
         assertThat(deadLetters.messages()).isEmpty();
     }
 
     @Test
-    void a_request_for_a_member_during_a_database_outage_is_asked_to_come_again() {
-        var member = api.aMember();
+    void a_request_for_a_user_during_a_database_outage_is_asked_to_come_again() {
+        var user = api.aUser();
 
         database.shut();
         Api.Answer answer;
         try {
-            answer = api.get("/api/users/me", member.bearer());
+            answer = api.get("/api/users/me", user.bearer());
         } finally {
             database.open();
         }
@@ -327,19 +327,19 @@ class VipIT {
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.header("Retry-After")).isEqualTo("2");
         await().atMost(TIMEOUT)
-                .until(() -> api.get("/api/users/me", member.bearer()).status() == 200);
+                .until(() -> api.get("/api/users/me", user.bearer()).status() == 200);
     }
 
     @Test
     void redriven_orders_make_their_customers_vip() {
-        var members = Stream.generate(api::aMember).limit(3).toList();
-        var sent = members.stream().map(member -> paid(member, 100)).toList();
-        jdbc.sql("alter table member rename to member_of_another_version").update();
+        var users = Stream.generate(api::aUser).limit(3).toList();
+        var sent = users.stream().map(user -> paid(user, 100)).toList();
+        jdbc.sql("alter table user_account rename to user_account_of_another_version").update();
         try {
             sent.forEach(orders::send);
             deadLetters.await(3, letter -> letter instanceof OrderPaid);
         } finally {
-            jdbc.sql("alter table member_of_another_version rename to member").update();
+            jdbc.sql("alter table user_account_of_another_version rename to user_account").update();
         }
         var admin = Api.bearer(api.administratorToken());
         var letters =
@@ -353,10 +353,10 @@ class VipIT {
             assertThat(api.post(path, "{}", admin).body()).isEqualTo(first.body());
         }
 
-        assertThat(members)
-                .allSatisfy(member -> {
-                    assertThat(gradeOf(member)).isEqualTo("VIP");
-                    assertThat(vipEvents(member)).hasSize(1);
+        assertThat(users)
+                .allSatisfy(user -> {
+                    assertThat(gradeOf(user)).isEqualTo("VIP");
+                    assertThat(vipEvents(user)).hasSize(1);
                 });
         assertThat(waitingLetters(sent, admin)).isEmpty();
     }
@@ -365,30 +365,30 @@ class VipIT {
     void an_invalid_record_becomes_a_dead_letter_and_the_next_one_is_handled() {
         try (var records = new BadRecords(service, api.administratorToken())) {
             records.assertDeadLettersOnEveryTopic(
-                    Map.of(Topics.ORDER_EVENTS.name(), paid(api.aMember(), 1)));
+                    Map.of(Topics.ORDER_EVENTS.name(), paid(api.aUser(), 1)));
         }
     }
 
     @Test
     void a_dead_letter_can_be_redriven_when_its_cause_is_gone() {
-        var member = api.aMember();
+        var user = api.aUser();
 
         try (var records = new BadRecords(service, api.administratorToken())) {
             records.assertRedrivenAfterRepair(
                     Topics.ORDER_EVENTS.name(),
-                    paid(member, 100),
+                    paid(user, 100),
                     () ->
                             jdbc.sql(
                                             """
-                                            alter table member add constraint a_fault
+                                            alter table user_account add constraint a_fault
                                             check (grade <> 'VIP' or id <> '%s') not valid
                                             """
-                                                    .formatted(member.id()))
+                                                    .formatted(user.id()))
                                     .update(),
-                    () -> jdbc.sql("alter table member drop constraint a_fault").update());
+                    () -> jdbc.sql("alter table user_account drop constraint a_fault").update());
         }
 
-        assertThat(gradeOf(member)).isEqualTo("VIP");
+        assertThat(gradeOf(user)).isEqualTo("VIP");
     }
 
     private List<JsonNode> waitingLetters(List<OrderPaid> sent, String... admin) {
@@ -401,15 +401,15 @@ class VipIT {
                 .toList();
     }
 
-    private static OrderPaid paid(Account member, int units) {
-        return paid(new OrderId(UUID.randomUUID()), member, units);
+    private static OrderPaid paid(Account user, int units) {
+        return paid(new OrderId(UUID.randomUUID()), user, units);
     }
 
-    private static OrderPaid paid(OrderId order, Account member, int units) {
+    private static OrderPaid paid(OrderId order, Account user, int units) {
         return new OrderPaid(
                 order,
                 7,
-                new CustomerId(UUID.fromString(member.id())),
+                new CustomerId(UUID.fromString(user.id())),
                 units,
                 1_000_000,
                 Instant.now(),
@@ -420,32 +420,32 @@ class VipIT {
     /// and waiting for its effect.
     private void awaitHandled(OrderPaid... sent) {
         for (var order : sent) {
-            var mark = api.aMember();
+            var mark = api.aUser();
             orders.sendAfter(order, paid(mark, 100));
             await().atMost(TIMEOUT).until(() -> countVips(List.of(mark)) == 1);
         }
     }
 
-    private long countVips(List<Account> members) {
-        return jdbc.sql("select count(*) from member where grade = 'VIP' and id::text = any(:ids)")
-                .param("ids", members.stream().map(Account::id).toArray(String[]::new))
+    private long countVips(List<Account> users) {
+        return jdbc.sql("select count(*) from user_account where grade = 'VIP' and id::text = any(:ids)")
+                .param("ids", users.stream().map(Account::id).toArray(String[]::new))
                 .query(Long.class)
                 .single();
     }
 
-    private long versionOf(Account member) {
-        return jdbc.sql("select version from member where id::text = :id")
-                .param("id", member.id())
+    private long versionOf(Account user) {
+        return jdbc.sql("select version from user_account where id::text = :id")
+                .param("id", user.id())
                 .query(Long.class)
                 .single();
     }
 
-    private String gradeOf(Account member) {
-        return api.get("/api/users/me", member.bearer()).text("grade");
+    private String gradeOf(Account user) {
+        return api.get("/api/users/me", user.bearer()).text("grade");
     }
 
-    private List<CustomerBecameVip> vipEvents(Account member) {
-        return events.about(member.id()).stream()
+    private List<CustomerBecameVip> vipEvents(Account user) {
+        return events.about(user.id()).stream()
                 .filter(CustomerBecameVip.class::isInstance)
                 .map(CustomerBecameVip.class::cast)
                 .toList();

@@ -35,17 +35,17 @@ class IdentificationIT {
 
     @Test
     void an_identified_adult_gets_tokens_that_say_so() throws ParseException {
-        var member = api.aMember();
-        assertThat(isAdult(member)).isFalse();
-        var window = api.get("/api/users/me/identification", member.bearer());
+        var user = api.aUser();
+        assertThat(isAdult(user)).isFalse();
+        var window = api.get("/api/users/me/identification", user.bearer());
         assertThat(window.status()).isEqualTo(200);
 
-        var identified = identify(member, "tok_adult");
+        var identified = identify(user, "tok_adult");
 
         assertThat(identified.status()).isEqualTo(200);
-        assertThat(identified.text("id")).isEqualTo(member.id());
-        assertThat(isAdult(member)).isTrue();
-        var token = SignedJWT.parse(api.refresh(member.refreshToken()).text("accessToken"));
+        assertThat(identified.text("id")).isEqualTo(user.id());
+        assertThat(isAdult(user)).isTrue();
+        var token = SignedJWT.parse(api.refresh(user.refreshToken()).text("accessToken"));
         assertThat(token.getJWTClaimsSet().getBooleanClaim("adult")).isTrue();
     }
 
@@ -56,19 +56,19 @@ class IdentificationIT {
         "tok_unknown,     400 INVALID_REQUEST"
     })
     void a_failed_identification_stores_no_identity(String token, String outcome) {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        assertThat(identify(member, token).outcome()).isEqualTo(outcome);
+        assertThat(identify(user, token).outcome()).isEqualTo(outcome);
 
-        assertThat(isAdult(member)).isFalse();
-        assertThat(identities(member)).isZero();
+        assertThat(isAdult(user)).isFalse();
+        assertThat(identities(user)).isZero();
     }
 
     @Test
     void two_accounts_of_one_person_have_the_same_identity() {
         var person = "tok_adult:" + UUID.randomUUID();
-        var first = api.aMember();
-        var second = api.aMember();
+        var first = api.aUser();
+        var second = api.aUser();
 
         identify(first, person);
         identify(second, person);
@@ -78,23 +78,23 @@ class IdentificationIT {
 
     @Test
     void an_account_stays_with_the_person_who_was_identified_first() {
-        var member = api.aMember();
-        identify(member, "tok_adult:kim");
-        var identity = identity(member);
+        var user = api.aUser();
+        identify(user, "tok_adult:kim");
+        var identity = identity(user);
 
-        assertThat(identify(member, "tok_adult:lee").status()).isEqualTo(200);
+        assertThat(identify(user, "tok_adult:lee").status()).isEqualTo(200);
 
-        assertThat(identity(member)).isEqualTo(identity);
+        assertThat(identity(user)).isEqualTo(identity);
     }
 
     @Test
     void of_several_accounts_of_one_person_one_counts_at_any_time() throws ParseException {
         var person = "tok_adult:" + UUID.randomUUID();
-        var first = api.aMember();
+        var first = api.aUser();
         identify(first, person);
         assertThat(period(first)).isEqualTo(AccountPeriod.UNLIMITED);
 
-        var second = api.aMember();
+        var second = api.aUser();
         identify(second, person);
 
         // When all access tokens of the first account that were issued before the change have
@@ -107,18 +107,18 @@ class IdentificationIT {
     @Test
     void a_person_who_left_and_joined_again_is_recognised() throws ParseException {
         var person = "tok_adult:" + UUID.randomUUID();
-        var before = api.aMember();
+        var before = api.aUser();
         identify(before, person);
         assertThat(api.leave(before).status()).isEqualTo(204);
 
-        var again = api.aMember();
+        var again = api.aUser();
         identify(again, person);
 
         assertThat(period(again).from()).isAfter(clock.instant());
     }
 
-    private AccountPeriod period(Api.Account member) throws ParseException {
-        var token = api.login(member.email(), Api.PASSWORD).text("accessToken");
+    private AccountPeriod period(Api.Account user) throws ParseException {
+        var token = api.login(user.email(), Api.PASSWORD).text("accessToken");
         var claims = SignedJWT.parse(token).getJWTClaimsSet();
         return new AccountPeriod(
                 instant(claims.getDateClaim(AccountPeriod.FROM)),
@@ -129,24 +129,24 @@ class IdentificationIT {
         return date == null ? null : date.toInstant();
     }
 
-    private Api.Answer identify(Api.Account member, String token) {
-        return api.post("/api/users/me/identification", Map.of("token", token), member.bearer());
+    private Api.Answer identify(Api.Account user, String token) {
+        return api.post("/api/users/me/identification", Map.of("token", token), user.bearer());
     }
 
-    private boolean isAdult(Api.Account member) {
-        return api.get("/api/users/me", member.bearer()).json().get("adult").asBoolean();
+    private boolean isAdult(Api.Account user) {
+        return api.get("/api/users/me", user.bearer()).json().get("adult").asBoolean();
     }
 
-    private int identities(Api.Account member) {
-        return jdbc.sql("select count(identity_hash) from member where id = :id")
-                .param("id", UUID.fromString(member.id()))
+    private int identities(Api.Account user) {
+        return jdbc.sql("select count(identity_hash) from user_account where id = :id")
+                .param("id", UUID.fromString(user.id()))
                 .query(Integer.class)
                 .single();
     }
 
-    private byte[] identity(Api.Account member) {
-        return jdbc.sql("select identity_hash from member where id = :id")
-                .param("id", UUID.fromString(member.id()))
+    private byte[] identity(Api.Account user) {
+        return jdbc.sql("select identity_hash from user_account where id = :id")
+                .param("id", UUID.fromString(user.id()))
                 .query(byte[].class)
                 .single();
     }

@@ -28,7 +28,7 @@ import org.springframework.web.client.RestClient;
 /// first.
 class PortOneAdultCheckClientTest {
 
-    private static final CustomerId MEMBER = new CustomerId(new UUID(0, 1));
+    private static final CustomerId USER = new CustomerId(new UUID(0, 1));
     private static final String TOKEN = "00000000000000000000000000000001aB3dE6gH";
     private static final String VERIFICATION = "GET /identity-verifications/" + TOKEN;
 
@@ -43,8 +43,8 @@ class PortOneAdultCheckClientTest {
     }
 
     @Test
-    void the_window_is_opened_for_the_member() {
-        var window = agency.window(MEMBER);
+    void the_window_is_opened_for_the_user() {
+        var window = agency.window(USER);
 
         assertThat(window)
                 .containsEntry("provider", "PORTONE")
@@ -58,7 +58,7 @@ class PortOneAdultCheckClientTest {
     void a_person_is_known_by_ci_and_year_of_birth() {
         portOne.answer(VERIFICATION, 200, verified("\"ci\": \"the-ci\", \"di\": \"a-di\","));
 
-        assertThat(agency.identify(MEMBER, TOKEN)).isEqualTo(new Identified("the-ci", 2007));
+        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new Identified("the-ci", 2007));
 
         var request = portOne.requests().getFirst();
         assertThat(request.header("Authorization")).isEqualTo("PortOne secret");
@@ -66,7 +66,7 @@ class PortOneAdultCheckClientTest {
     }
 
     @Test
-    void another_members_verification_is_worth_nothing() {
+    void another_users_verification_is_worth_nothing() {
         assertThat(agency.identify(new CustomerId(new UUID(0, 2)), TOKEN))
                 .isEqualTo(new UnknownToken());
         assertThat(portOne.requests()).isEmpty();
@@ -86,15 +86,15 @@ class PortOneAdultCheckClientTest {
                         """));
         portOne.answer(VERIFICATION, 404, "{\"type\": \"IDENTITY_VERIFICATION_NOT_FOUND\"}");
 
-        assertThat(agency.identify(MEMBER, TOKEN)).isEqualTo(new UnknownToken());
-        assertThat(agency.identify(MEMBER, TOKEN)).isEqualTo(new UnknownToken());
+        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new UnknownToken());
+        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new UnknownToken());
     }
 
     @Test
     void without_a_ci_one_person_could_have_many_accounts() {
         portOne.answer(VERIFICATION, 200, verified("\"di\": \"a-di\","));
 
-        assertThat(agency.identify(MEMBER, TOKEN)).isEqualTo(new AdultCheck.Answer.Incomplete());
+        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new AdultCheck.Answer.Incomplete());
     }
 
     @ParameterizedTest
@@ -102,17 +102,17 @@ class PortOneAdultCheckClientTest {
     void an_agency_that_fails_can_be_asked_again(int status) {
         portOne.answer(VERIFICATION, status, "{}");
 
-        assertThat(agency.identify(MEMBER, TOKEN)).isEqualTo(new NoAnswer());
+        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new NoAnswer());
     }
 
     @Test
     void so_can_one_that_is_slow_or_down() {
         portOne.keepSilent(VERIFICATION);
         var impatient = agency("store-1", Duration.ofMillis(200));
-        assertThat(impatient.identify(MEMBER, TOKEN)).isEqualTo(new NoAnswer());
+        assertThat(impatient.identify(USER, TOKEN)).isEqualTo(new NoAnswer());
 
         portOne.close();
-        assertThat(agency.identify(MEMBER, TOKEN)).isEqualTo(new NoAnswer());
+        assertThat(agency.identify(USER, TOKEN)).isEqualTo(new NoAnswer());
     }
 
     @ParameterizedTest

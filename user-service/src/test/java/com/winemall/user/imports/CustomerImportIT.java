@@ -57,10 +57,10 @@ class CustomerImportIT {
         assertThat(again.body()).contains("\"added\":0", "\"updated\":0", "\"unchanged\":1");
         assertThat(events.about(id())).hasSize(1);
         assertThat(events.requests(id())).isEmpty();
-        var membership = events.membership(id());
-        assertThat(membership.unclaimed()).isTrue();
-        assertThat(membership.groups()).hasSize(1);
-        assertThat(membership.marketing())
+        var accountState = events.accountState(id());
+        assertThat(accountState.unclaimed()).isTrue();
+        assertThat(accountState.groups()).hasSize(1);
+        assertThat(accountState.marketing())
                 .extracting(
                         MarketingDecision::agreed,
                         MarketingDecision::imported,
@@ -109,7 +109,7 @@ class CustomerImportIT {
                                 Base64.getUrlDecoder().decode(accessToken.split("\\.", -1)[1]),
                                 StandardCharsets.UTF_8))
                 .contains("\"groups\":" + me.json().required("groups"));
-        assertThat(events.membership(id()).unclaimed()).isFalse();
+        assertThat(events.accountState(id()).unclaimed()).isFalse();
         assertThat(api.get("/api/users/me/record", Api.bearer(accessToken)).body())
                 .contains(group, "Likes Barolo", "IMPORT");
         assertThat(api.delete("/api/users/" + id(), admin).outcome())
@@ -164,7 +164,7 @@ class CustomerImportIT {
         assertThat(importAnswer("", "yse"))
                 .contains("UNKNOWN_ANSWER")
                 .doesNotContain("CONSENT_ENDED");
-        assertThat(events.membership(id()).marketing()).isNull();
+        assertThat(events.accountState(id()).marketing()).isNull();
 
         importAnswer("", "yes");
 
@@ -181,14 +181,14 @@ class CustomerImportIT {
 
     @Test
     void an_existing_account_keeps_its_name_and_is_completed_once_its_address_is_confirmed() {
-        var member = api.aMember(email);
+        var user = api.aUser(email);
         assertThat(importMina("").body()).contains("NOT_CONFIRMED", "\"updated\":0");
-        api.post("/api/users/confirmations", Map.of("token", events.tokens(member.id()).getLast()));
+        api.post("/api/users/confirmations", Map.of("token", events.tokens(user.id()).getLast()));
 
         assertThat(importMina("").text("updated")).isEqualTo("1");
 
         assertThat(api.profileOf(email).path("name").asString()).isEqualTo("Anna");
-        assertThat(events.membership(member.id()).groups()).hasSize(1);
+        assertThat(events.accountState(user.id()).groups()).hasSize(1);
         assertThat(api.importCustomers("", "Email\n" + email.replace("@", "+wine@")).body())
                 .contains("SAME_MAILBOX");
     }
@@ -198,7 +198,7 @@ class CustomerImportIT {
         importMina("");
         var groupId = api.profileOf(email).at("/groups/0").asString();
         var path = "/api/customer-groups/" + groupId;
-        var other = api.aMember();
+        var other = api.aUser();
 
         api.post(path + "/members", Map.of("add", List.of(other.id())), admin);
         api.put("/api/users/" + other.id() + "/note", Map.of("note", "Calls on Fridays"), admin);
@@ -234,8 +234,8 @@ class CustomerImportIT {
 
         assertThat(api.delete(path, admin).outcome()).isEqualTo("204");
 
-        assertThat(events.membership(other.id()).groups()).isEmpty();
-        assertThat(events.membership(id()).groups()).isEmpty();
+        assertThat(events.accountState(other.id()).groups()).isEmpty();
+        assertThat(events.accountState(id()).groups()).isEmpty();
         assertThat(api.get(path + "/members", admin).outcome()).isEqualTo("404 NOT_FOUND");
     }
 
@@ -280,10 +280,10 @@ class CustomerImportIT {
 
     @Test
     void a_refusal_in_a_file_ends_a_consent_from_the_shop_unless_that_is_later() {
-        var member = api.aMember(email);
+        var user = api.aUser(email);
         api.post("/api/users/confirmations", Map.of("token", events.tokens(id()).getLast()));
         var agreedAt =
-                api.put("/api/users/me/marketing", Map.of("agreed", true), member.bearer())
+                api.put("/api/users/me/marketing", Map.of("agreed", true), user.bearer())
                         .text("marketingConsentAt");
         var file = "Email,UNSUB_TIME\n" + email + ",";
 
@@ -297,15 +297,15 @@ class CustomerImportIT {
 
     @Test
     void a_refusal_counts_although_its_row_is_left_out() {
-        var member = api.aMember(email);
-        api.put("/api/users/me/marketing", Map.of("agreed", true), member.bearer());
+        var user = api.aUser(email);
+        api.put("/api/users/me/marketing", Map.of("agreed", true), user.bearer());
         var file = "Email,Status\n" + email + ",unsubscribed";
 
         assertThat(api.importCustomers("", file).body()).contains("NOT_CONFIRMED", "\"updated\":1");
         api.post("/api/users/confirmations", Map.of("token", events.tokens(id()).getLast()));
         assertThat(consents()).isFalse();
 
-        api.put("/api/users/me/marketing", Map.of("agreed", true), member.bearer());
+        api.put("/api/users/me/marketing", Map.of("agreed", true), user.bearer());
         assertThat(api.importCustomers("", file.replace("@", "+wine@")).body())
                 .contains("SAME_MAILBOX");
         assertThat(consents()).isFalse();
@@ -383,7 +383,7 @@ class CustomerImportIT {
     }
 
     private boolean consents() {
-        return Objects.requireNonNull(events.membership(id()).marketing()).agreed();
+        return Objects.requireNonNull(events.accountState(id()).marketing()).agreed();
     }
 
     private Api.Answer importMina(String query) {

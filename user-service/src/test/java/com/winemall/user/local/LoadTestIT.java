@@ -32,7 +32,7 @@ class LoadTestIT {
     }
 
     @Test
-    void members_are_created_with_one_hash_and_tokens_valid_for_an_hour() {
+    void users_are_created_with_one_hash_and_tokens_valid_for_an_hour() {
         var administrator = bearer(api.administratorToken());
         var ids = new HashSet<String>();
         try (var events = TestTopic.open(Topics.USER_EVENTS)) {
@@ -40,7 +40,7 @@ class LoadTestIT {
             int hashes =
                     encoder.hashesOf(() -> {
                         var created =
-                                api.post("/local/members", Map.of("count", 41), administrator);
+                                api.post("/local/users", Map.of("count", 41), administrator);
 
                         assertThat(created.status()).isEqualTo(201);
                         assertThat(created.json()).hasSize(41);
@@ -82,11 +82,11 @@ class LoadTestIT {
     }
 
     @Test
-    void two_calls_create_different_members() {
+    void two_calls_create_different_users() {
         var administrator = bearer(api.administratorToken());
 
-        var one = api.post("/local/members", Map.of("count", 1), administrator);
-        var other = api.post("/local/members", Map.of("count", 1), administrator);
+        var one = api.post("/local/users", Map.of("count", 1), administrator);
+        var other = api.post("/local/users", Map.of("count", 1), administrator);
 
         assertThat(one.json().get(0).get("email")).isNotEqualTo(other.json().get(0).get("email"));
     }
@@ -95,8 +95,8 @@ class LoadTestIT {
     void only_an_administrator_creates_them() {
         var body = Map.of("count", 1);
 
-        assertThat(api.post("/local/members", body).outcome()).isEqualTo("401 UNAUTHENTICATED");
-        assertThat(api.post("/local/members", body, api.aMember().bearer()).outcome())
+        assertThat(api.post("/local/users", body).outcome()).isEqualTo("401 UNAUTHENTICATED");
+        assertThat(api.post("/local/users", body, api.aUser().bearer()).outcome())
                 .isEqualTo("403 FORBIDDEN");
     }
 
@@ -109,8 +109,8 @@ class LoadTestIT {
                 "{\"count\":\"5\"}",
                 "{\"count\":1.5}"
             })
-    void one_call_creates_one_to_ten_thousand_members(String body) {
-        var answer = api.post("/local/members", body, bearer(api.administratorToken()));
+    void one_call_creates_one_to_ten_thousand_users(String body) {
+        var answer = api.post("/local/users", body, bearer(api.administratorToken()));
 
         assertThat(answer.outcome()).isEqualTo("400 INVALID_REQUEST");
         assertThat(answer.json().at("/errors/0/field").asString()).isEqualTo("count");

@@ -255,7 +255,7 @@ class GuestIT {
         switch (kind) {
             case "guest" -> owner.signUpAsGuest(email);
             case "imported" -> api.importCustomers("", "Email\n" + email);
-            case "password" -> api.aMember(email);
+            case "password" -> api.aUser(email);
             case "provider" -> {
                 comeFromProvider(owner);
                 owner.signUp(email);

@@ -125,16 +125,16 @@ class KeycloakIT {
     }
 
     @Test
-    void a_member_links_the_account_with_its_password() throws Exception {
-        var member = api.aMember("jun@town.test");
+    void a_user_links_the_account_with_its_password() throws Exception {
+        var user = api.aUser("jun@town.test");
         var browser = new Browser(api);
 
         var back = browser.comeBack("town", logIn(browser.begin("town"), "jun"));
 
         assertThat(back.text("outcome")).isEqualTo("ADDRESS_KNOWN");
         assertThat(browser.isLoggedIn()).isFalse();
-        browser.link(member.email(), PASSWORD);
-        assertThat(browser.me().text("id")).isEqualTo(member.id());
+        browser.link(user.email(), PASSWORD);
+        assertThat(browser.me().text("id")).isEqualTo(user.id());
     }
 
     @Test

@@ -65,14 +65,14 @@ class LoginIT {
 
     @Test
     void a_common_password_opens_no_account_and_replaces_no_password() {
-        var member = api.aMember();
+        var user = api.aUser();
         var signUp = Map.of("email", anAddress(), "password", "1234567890", "name", "Anna");
         var change = Map.of("password", "1234567890", "currentPassword", PASSWORD);
 
         assertThat(api.post("/api/users", signUp).outcome()).isEqualTo("400 PASSWORD_TOO_COMMON");
-        assertThat(api.patch("/api/users/me", change, member.bearer()).outcome())
+        assertThat(api.patch("/api/users/me", change, user.bearer()).outcome())
                 .isEqualTo("400 PASSWORD_TOO_COMMON");
-        assertThat(api.login(member.email(), PASSWORD).status()).isEqualTo(200);
+        assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
     }
 
     @Test
@@ -81,47 +81,47 @@ class LoginIT {
         var logging = LoggingSystem.get(getClass().getClassLoader());
         logging.setLogLevel(SecurityLog.class.getName(), LogLevel.INFO);
 
-        var member = api.aMember();
-        api.login(member.email(), "a mistyped one");
-        api.get("/api/staff/" + member.email(), member.bearer());
-        api.logout(member.refreshToken());
+        var user = api.aUser();
+        api.login(user.email(), "a mistyped one");
+        api.get("/api/staff/" + user.email(), user.bearer());
+        api.logout(user.refreshToken());
         logging.setLogLevel(SecurityLog.class.getName(), null);
 
-        var who = " customerId=" + member.id() + " clientIp=127.0.0.1";
+        var who = " customerId=" + user.id() + " clientIp=127.0.0.1";
         assertThat(output.getOut().replace("\"", ""))
                 .containsSubsequence(
-                        "member logged in" + who,
+                        "user logged in" + who,
                         "wrong password" + who,
                         "call=POST /api/auth/login code=BAD_CREDENTIALS",
                         "request refused" + who + " call=GET /api/staff/** code=FORBIDDEN",
                         "login ended" + who)
                 .doesNotContain(
-                        member.email(),
+                        user.email(),
                         PASSWORD,
                         "a mistyped one",
-                        member.accessToken(),
-                        member.refreshToken());
+                        user.accessToken(),
+                        user.refreshToken());
     }
 
     @Test
-    void a_blocked_member_is_logged_out_and_stays_out_until_the_block_is_lifted() {
-        var member = api.aMember();
+    void a_blocked_user_is_logged_out_and_stays_out_until_the_block_is_lifted() {
+        var user = api.aUser();
         var staff = bearer(api.administratorToken());
-        var path = "/api/users/" + member.id();
+        var path = "/api/users/" + user.id();
 
         api.put(path + "/block", Map.of("reason", "Resells wine"), staff);
 
-        assertThat(api.isRevoked(member.accessToken())).isTrue();
-        assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
-        assertThat(api.login(member.email(), "wrong").outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.leave(member).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
+        assertThat(api.isRevoked(user.accessToken())).isTrue();
+        assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
+        assertThat(api.login(user.email(), "wrong").outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.leave(user).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
         assertThat(api.get(path + "/record", staff).json().at("/block/reason").asString())
                 .isEqualTo("Resells wine");
 
         api.delete(path + "/block", staff);
 
-        assertThat(api.refresh(member.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.isRevoked(api.login(member.email(), PASSWORD).text("accessToken")))
+        assertThat(api.refresh(user.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.isRevoked(api.login(user.email(), PASSWORD).text("accessToken")))
                 .isFalse();
     }
 
@@ -131,7 +131,7 @@ class LoginIT {
         var path = "/api/users/" + api.get("/api/users/me", staff).text("id") + "/block";
         var body = Map.of("reason", "A quarrel");
 
-        assertThat(api.put(path, body, api.aMember().bearer()).outcome())
+        assertThat(api.put(path, body, api.aUser().bearer()).outcome())
                 .isEqualTo("403 FORBIDDEN");
         assertThat(api.put(path, body, staff).outcome()).isEqualTo("409 ACCOUNT_OF_STAFF");
         assertThat(api.put(path, Map.of("reason", " "), staff).status()).isEqualTo(400);
@@ -139,12 +139,12 @@ class LoginIT {
 
     @Test
     void an_unknown_address_and_a_wrong_password_get_the_same_answer_and_cost_one_hash() {
-        var member = api.aMember();
+        var user = api.aUser();
         var unknown = anAddress();
 
-        int hashesForMember =
+        int hashesForUser =
                 encoder.hashesOf(() -> {
-                    var answer = api.login(member.email(), "wrong password");
+                    var answer = api.login(user.email(), "wrong password");
                     assertThat(answer.outcome()).isEqualTo("401 BAD_CREDENTIALS");
                 });
         int hashesForUnknown =
@@ -153,77 +153,77 @@ class LoginIT {
                     assertThat(answer.outcome()).isEqualTo("401 BAD_CREDENTIALS");
                 });
 
-        assertThat(hashesForUnknown).isEqualTo(hashesForMember).isEqualTo(1);
+        assertThat(hashesForUnknown).isEqualTo(hashesForUser).isEqualTo(1);
         assertThat(api.login(unknown, "wrong password").body())
-                .isEqualTo(api.login(member.email(), "wrong password").body());
+                .isEqualTo(api.login(user.email(), "wrong password").body());
     }
 
     @Test
     void after_five_wrong_passwords_even_the_right_one_has_to_wait() {
-        var member = api.aMember();
+        var user = api.aUser();
         for (int i = 0; i < ATTEMPTS; i++) {
-            assertThat(api.login(member.email(), "wrong " + i).outcome())
+            assertThat(api.login(user.email(), "wrong " + i).outcome())
                     .isEqualTo("401 BAD_CREDENTIALS");
         }
 
         int hashes =
                 encoder.hashesOf(() -> {
-                    var locked = api.login(member.email().toLowerCase(Locale.ROOT), PASSWORD);
+                    var locked = api.login(user.email().toLowerCase(Locale.ROOT), PASSWORD);
                     assertThat(locked.outcome()).isEqualTo("429 LOGIN_LOCKED");
                     assertThat(locked.header("Retry-After")).isEqualTo("30");
                 });
 
         assertThat(hashes).as("no hash is computed").isZero();
-        assertThat(api.get("/api/users/me", member.bearer()).status())
+        assertThat(api.get("/api/users/me", user.bearer()).status())
                 .as("existing logins go on")
                 .isEqualTo(200);
     }
 
     @Test
     void each_further_wrong_password_doubles_the_wait_up_to_fifteen_minutes() {
-        var member = api.aMember();
-        lock(member.email());
+        var user = api.aUser();
+        lock(user.email());
         clock.advance(Duration.ofSeconds(29));
-        assertThat(api.login(member.email(), PASSWORD).header("Retry-After")).isEqualTo("1");
+        assertThat(api.login(user.email(), PASSWORD).header("Retry-After")).isEqualTo("1");
         clock.advance(Duration.ofSeconds(1));
 
         for (int wait : List.of(60, 120, 240, 480, 900, 900)) {
-            assertThat(api.login(member.email(), "wrong").outcome())
+            assertThat(api.login(user.email(), "wrong").outcome())
                     .isEqualTo("401 BAD_CREDENTIALS");
-            var refused = api.login(member.email(), PASSWORD);
+            var refused = api.login(user.email(), PASSWORD);
             assertThat(refused.outcome()).isEqualTo("429 LOGIN_LOCKED");
             assertThat(refused.header("Retry-After")).isEqualTo("" + wait);
             clock.advance(Duration.ofSeconds(wait));
         }
-        assertThat(api.login(member.email(), PASSWORD).status()).isEqualTo(200);
+        assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
     }
 
     @Test
     void an_attacker_elsewhere_does_not_lock_the_owner_out() {
-        var member = api.aMember();
+        var user = api.aUser();
         for (int i = 0; i < ATTEMPTS; i++) {
-            api.login(member.email(), "wrong", from("2001:db8:0:1::" + i));
+            api.login(user.email(), "wrong", from("2001:db8:0:1::" + i));
         }
 
-        assertThat(api.login(member.email(), PASSWORD, from("2001:db8:0:1::ffff")).outcome())
+        assertThat(api.login(user.email(), PASSWORD, from("2001:db8:0:1::ffff")).outcome())
                 .as("another address of the attacker's network")
                 .isEqualTo("429 LOGIN_LOCKED");
-        assertThat(api.login(member.email(), PASSWORD, from("2001:db8:0:2::1")).status())
+        assertThat(api.login(user.email(), PASSWORD, from("2001:db8:0:2::1")).status())
                 .isEqualTo(200);
-        assertThat(api.login(member.email(), PASSWORD, from("198.51.100.1")).status())
+        assertThat(api.login(user.email(), PASSWORD, from("198.51.100.1")).status())
                 .isEqualTo(200);
-        assertThat(api.login(member.email(), PASSWORD).status()).isEqualTo(200);
+        assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
     }
 
     @Test
     void the_right_password_resets_the_count() {
-        var member = api.aMember();
+        var user = api.aUser();
 
         for (int round = 0; round < 3; round++) {
             for (int i = 0; i < ATTEMPTS - 1; i++) {
-                api.login(member.email(), "wrong");
+                api.login(user.email(), "wrong");
             }
-            assertThat(api.login(member.email(), PASSWORD).status()).isEqualTo(200);
+            assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
         }
     }
 
@@ -240,9 +240,9 @@ class LoginIT {
 
     @Test
     void concurrent_attempts_get_no_more_answers_than_sequential_ones() {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var answers = AtOnce.run(24, number -> api.login(member.email(), "wrong " + number));
+        var answers = AtOnce.run(24, number -> api.login(user.email(), "wrong " + number));
 
         var outcomes = answers.stream().map(Api.Answer::outcome).toList();
         assertThat(Collections.frequency(outcomes, "401 BAD_CREDENTIALS")).isEqualTo(ATTEMPTS);
@@ -251,21 +251,21 @@ class LoginIT {
 
     @Test
     void an_attempt_under_way_when_the_wait_begins_is_refused() {
-        var member = api.aMember();
-        encoder.interrupt(() -> lock(member.email()));
+        var user = api.aUser();
+        encoder.interrupt(() -> lock(user.email()));
 
-        var right = api.login(member.email(), PASSWORD);
+        var right = api.login(user.email(), PASSWORD);
 
         assertThat(right.outcome()).isEqualTo("429 LOGIN_LOCKED");
         assertThat(right.header("Retry-After")).isEqualTo("30");
-        assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("429 LOGIN_LOCKED");
+        assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("429 LOGIN_LOCKED");
     }
 
     @Test
-    void one_member_may_log_in_from_many_places_at_once() {
-        var member = api.aMember();
+    void one_user_may_log_in_from_many_places_at_once() {
+        var user = api.aUser();
 
-        var answers = AtOnce.run(16, _ -> api.login(member.email(), PASSWORD));
+        var answers = AtOnce.run(16, _ -> api.login(user.email(), PASSWORD));
 
         assertThat(answers).extracting(Api.Answer::status).containsOnly(200);
         assertThat(answers.stream().map(answer -> answer.text("refreshToken")).distinct())
@@ -274,25 +274,25 @@ class LoginIT {
 
     @Test
     void a_password_changed_while_it_was_compared_is_refused() {
-        var member = api.aMember();
+        var user = api.aUser();
         encoder.interrupt(() ->
                 api.patch(
                         "/api/users/me",
                         Map.of("password", "a new password", "currentPassword", PASSWORD),
-                        member.bearer()));
+                        user.bearer()));
 
-        var late = api.login(member.email(), PASSWORD);
+        var late = api.login(user.email(), PASSWORD);
 
         assertThat(late.outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.login(member.email(), "a new password").status()).isEqualTo(200);
+        assertThat(api.login(user.email(), "a new password").status()).isEqualTo(200);
     }
 
     @Test
-    void a_member_who_left_while_the_password_was_compared_is_refused() {
-        var member = api.aMember();
-        encoder.interrupt(() -> api.leave(member));
+    void a_user_who_left_while_the_password_was_compared_is_refused() {
+        var user = api.aUser();
+        encoder.interrupt(() -> api.leave(user));
 
-        var late = api.login(member.email(), PASSWORD);
+        var late = api.login(user.email(), PASSWORD);
 
         assertThat(late.outcome()).isEqualTo("401 BAD_CREDENTIALS");
     }
@@ -353,7 +353,7 @@ class LoginIT {
 
     @Test
     void an_expired_access_token_in_the_request_is_ignored() {
-        var member = api.aMember();
+        var user = api.aUser();
 
         var answers =
                 Stream.of("login", "refresh", "logout")
@@ -362,11 +362,11 @@ class LoginIT {
                                         "/api/auth/" + call,
                                         Map.of(
                                                 "email",
-                                                member.email(),
+                                                user.email(),
                                                 "password",
                                                 PASSWORD,
                                                 "refreshToken",
-                                                member.refreshToken()),
+                                                user.refreshToken()),
                                         bearer("worn.out.token")));
 
         assertThat(answers).extracting(Api.Answer::status).containsExactly(200, 200, 204);

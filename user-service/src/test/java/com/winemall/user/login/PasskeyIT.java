@@ -27,7 +27,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The rules of passkeys. `SecondFactorIT` and [ProviderLoginIT] have those for members with a
+/// The rules of passkeys. `SecondFactorIT` and [ProviderLoginIT] have those for users with a
 /// second factor and without a password.
 @UserServiceTest
 class PasskeyIT {
@@ -42,29 +42,29 @@ class PasskeyIT {
     private final Api api;
     private final TestClock clock;
     private final JdbcClient jdbc;
-    private final Account member;
+    private final Account user;
     private final Device device = new Device();
 
     PasskeyIT(Api api, TestClock clock, JdbcClient jdbc) {
         this.api = api;
         this.clock = clock;
         this.jdbc = jdbc;
-        this.member = api.confirmed(api.aMember());
+        this.user = api.confirmed(api.aUser());
     }
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void a_member_adds_a_passkey_is_told_so_and_logs_in_with_it(CapturedOutput log) {
+    void a_user_adds_a_passkey_is_told_so_and_logs_in_with_it(CapturedOutput log) {
         try (var events = new UserEvents(jdbc)) {
             add();
-            assertThat(events.requests(member.id()).getLast()).isInstanceOf(PasskeyAdded.class);
+            assertThat(events.requests(user.id()).getLast()).isInstanceOf(PasskeyAdded.class);
         }
 
         var browser = loggedIn();
 
         assertThat(browser.refresh().outcome()).isEqualTo("204");
-        assertThat(browser.me().text("id")).isEqualTo(member.id());
-        assertThat(api.get(OWN, member.bearer()).body()).contains("Phone", "lastUsedAt");
+        assertThat(browser.me().text("id")).isEqualTo(user.id());
+        assertThat(api.get(OWN, user.bearer()).body()).contains("Phone", "lastUsedAt");
         await().untilAsserted(() ->
                 assertThat(log.getOut())
                         .contains("passkey added")
@@ -74,8 +74,8 @@ class PasskeyIT {
     @Test
     void staff_get_their_role_for_twelve_hours() {
         add();
-        jdbc.sql("update member set role = 'SUPPORT' where id = ?::uuid")
-                .param(member.id())
+        jdbc.sql("update user_account set role = 'SUPPORT' where id = ?::uuid")
+                .param(user.id())
                 .update();
 
         var browser = loggedIn();
@@ -88,10 +88,10 @@ class PasskeyIT {
 
     @Test
     void adding_needs_the_password_and_a_confirmed_address() {
-        assertThat(device.addTo(api, member.bearer(), Map.of()).status()).isEqualTo(400);
-        assertThat(device.addTo(api, member.bearer(), Map.of("password", "wrong")).outcome())
+        assertThat(device.addTo(api, user.bearer(), Map.of()).status()).isEqualTo(400);
+        assertThat(device.addTo(api, user.bearer(), Map.of("password", "wrong")).outcome())
                 .isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(device.addTo(api, api.aMember().bearer(), PROOF).outcome())
+        assertThat(device.addTo(api, api.aUser().bearer(), PROOF).outcome())
                 .isEqualTo("403 EMAIL_NOT_CONFIRMED");
     }
 
@@ -99,29 +99,29 @@ class PasskeyIT {
     void a_challenge_adds_one_passkey_to_the_account_that_asked_for_it() {
         var options = options();
 
-        assertThat(finish(options, api.confirmed(api.aMember()))).isEqualTo(REFUSED);
-        assertThat(finish(options, member)).isEqualTo("201");
-        assertThat(finish(options, member)).isEqualTo(REFUSED);
+        assertThat(finish(options, api.confirmed(api.aUser()))).isEqualTo(REFUSED);
+        assertThat(finish(options, user)).isEqualTo("201");
+        assertThat(finish(options, user)).isEqualTo(REFUSED);
     }
 
     @Test
     void a_passkey_cannot_be_moved_to_another_account() {
         add();
 
-        assertThat(device.addTo(api, api.confirmed(api.aMember()).bearer(), PROOF).outcome())
+        assertThat(device.addTo(api, api.confirmed(api.aUser()).bearer(), PROOF).outcome())
                 .isEqualTo(REFUSED);
-        assertThat(api.get(OWN, member.bearer()).json()).hasSize(1);
+        assertThat(api.get(OWN, user.bearer()).json()).hasSize(1);
     }
 
     @Test
     void an_account_has_at_most_ten_passkeys() {
         var early = options();
         for (int i = 0; i < PasskeyHandler.PASSKEYS_MAX; i++) {
-            assertThat(finish(options(), member)).isEqualTo("201");
+            assertThat(finish(options(), user)).isEqualTo("201");
         }
 
         assertThat(options().outcome()).isEqualTo("409 TOO_MANY_PASSKEYS");
-        assertThat(finish(early, member)).isEqualTo("409 TOO_MANY_PASSKEYS");
+        assertThat(finish(early, user)).isEqualTo("409 TOO_MANY_PASSKEYS");
     }
 
     @Test
@@ -171,7 +171,7 @@ class PasskeyIT {
     void a_new_passkey_is_refused_with(Consumer<Device> fault) {
         fault.accept(device);
 
-        assertThat(device.addTo(api, member.bearer(), PROOF).outcome()).isEqualTo(REFUSED);
+        assertThat(device.addTo(api, user.bearer(), PROOF).outcome()).isEqualTo(REFUSED);
     }
 
     @ParameterizedTest
@@ -198,14 +198,14 @@ class PasskeyIT {
     void only_its_owner_removes_a_passkey_and_that_ends_the_other_logins() {
         var id = add();
         var lost = loggedIn();
-        assertThat(remove(id, api.aMember(), PASSWORD)).isEqualTo("404 NOT_FOUND");
-        assertThat(remove(id, member, "wrong")).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(remove(id, api.aUser(), PASSWORD)).isEqualTo("404 NOT_FOUND");
+        assertThat(remove(id, user, "wrong")).isEqualTo("401 BAD_CREDENTIALS");
 
-        assertThat(remove(id, member, PASSWORD)).isEqualTo("204");
+        assertThat(remove(id, user, PASSWORD)).isEqualTo("204");
 
         assertThat(device.logIn(api).outcome()).isEqualTo(UNKNOWN);
         assertThat(api.isRevoked(lost.cookies.get("access"))).isTrue();
-        assertThat(api.isRevoked(member.accessToken())).isFalse();
+        assertThat(api.isRevoked(user.accessToken())).isFalse();
     }
 
     @Test
@@ -216,10 +216,10 @@ class PasskeyIT {
         api.patch(
                 "/api/users/me",
                 Map.of("currentPassword", PASSWORD, "password", NEW_PASSWORD),
-                member.bearer());
+                user.bearer());
 
         assertThat(device.logIn(api).outcome()).isEqualTo(UNKNOWN);
-        assertThat(finish(begun, member)).isEqualTo(REFUSED);
+        assertThat(finish(begun, user)).isEqualTo(REFUSED);
     }
 
     @Test
@@ -227,8 +227,8 @@ class PasskeyIT {
         add();
 
         try (var events = new UserEvents(jdbc)) {
-            api.post("/api/auth/password-resets", Map.of("email", member.email()));
-            var token = events.tokens(member.id()).getLast();
+            api.post("/api/auth/password-resets", Map.of("email", user.email()));
+            var token = events.tokens(user.id()).getLast();
             api.put("/api/auth/password-resets", Map.of("token", token, "password", NEW_PASSWORD));
         }
 
@@ -239,13 +239,13 @@ class PasskeyIT {
     void a_passkey_is_refused_during_a_block_and_deleted_with_its_account() {
         add();
         var staff = Api.bearer(api.administratorToken());
-        var block = "/api/users/" + member.id() + "/block";
+        var block = "/api/users/" + user.id() + "/block";
 
         api.put(block, Map.of("reason", "Resells wine"), staff);
         assertThat(device.logIn(api).outcome()).isEqualTo("403 ACCOUNT_BLOCKED");
         api.delete(block, staff);
         assertThat(device.logIn(api).outcome()).isEqualTo("204");
-        api.leave(member);
+        api.leave(user);
         assertThat(device.logIn(api).outcome()).isEqualTo(UNKNOWN);
     }
 
@@ -262,11 +262,11 @@ class PasskeyIT {
     }
 
     private String add() {
-        return device.addTo(api, member.bearer(), PROOF).text("id");
+        return device.addTo(api, user.bearer(), PROOF).text("id");
     }
 
     private Answer options() {
-        return api.post(OWN + "/challenge", PROOF, member.bearer());
+        return api.post(OWN + "/challenge", PROOF, user.bearer());
     }
 
     private String finish(Answer options, Account as) {

@@ -105,7 +105,7 @@ class ProviderLoginIT {
 
         assertThat(browser.me().text("email")).isEqualTo(email);
         assertThat(changeAddress(anAddress(), browser.bearer())).isEqualTo("400 INVALID_REQUEST");
-        assertThat(changeAddress(anAddress(), api.aMember().bearer()))
+        assertThat(changeAddress(anAddress(), api.aUser().bearer()))
                 .isEqualTo("400 INVALID_REQUEST");
     }
 
@@ -143,7 +143,7 @@ class ProviderLoginIT {
 
     @Test
     void accounts_with_one_address_become_one_only_with_the_password() {
-        var member = api.aMember(email);
+        var user = api.aUser(email);
 
         assertThat(arrive(browser, "kakao").text("outcome")).isEqualTo("ADDRESS_KNOWN");
         assertThat(browser.signUp(email).outcome()).isEqualTo("409 EMAIL_TAKEN");
@@ -153,7 +153,7 @@ class ProviderLoginIT {
 
         var again = new Browser(api);
         arrive(again, "kakao");
-        assertThat(again.me().text("id")).isEqualTo(member.id());
+        assertThat(again.me().text("id")).isEqualTo(user.id());
     }
 
     @Test
@@ -192,8 +192,8 @@ class ProviderLoginIT {
     }
 
     @Test
-    void a_login_from_a_provider_ends_when_its_member_becomes_staff() {
-        var id = linkedMember().id();
+    void a_login_from_a_provider_ends_when_its_user_becomes_staff() {
+        var id = linkedUser().id();
         api.post(
                 "/api/staff",
                 Map.of("email", email, "role", "SUPPORT"),
@@ -210,11 +210,11 @@ class ProviderLoginIT {
 
     @Test
     void a_provider_is_no_way_around_a_second_factor() {
-        var member = linkedMember();
-        api.confirmed(member);
-        api.post("/api/users/me/second-factor", Map.of("password", PASSWORD), member.bearer());
+        var user = linkedUser();
+        api.confirmed(user);
+        api.post("/api/users/me/second-factor", Map.of("password", PASSWORD), user.bearer());
         jdbc.sql("update second_factor set confirmed = true where customer_id = ?")
-                .param(UUID.fromString(member.id()))
+                .param(UUID.fromString(user.id()))
                 .update();
 
         assertThat(arrive(new Browser(api), "kakao").outcome()).isEqualTo("403 PASSWORD_REQUIRED");
@@ -222,7 +222,7 @@ class ProviderLoginIT {
 
     @Test
     void a_provider_is_no_way_around_a_block() {
-        var path = "/api/users/" + linkedMember().id() + "/block";
+        var path = "/api/users/" + linkedUser().id() + "/block";
 
         api.put(path, Map.of("reason", "Resells wine"), Api.bearer(api.administratorToken()));
 
@@ -231,24 +231,24 @@ class ProviderLoginIT {
 
     @Test
     void unlinking_needs_the_password_and_ends_the_providers_logins_only() {
-        var member = linkedMember();
+        var user = linkedUser();
 
         assertThat(unlink("a wrong one")).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(unlink(PASSWORD)).isEqualTo("204");
 
         assertThat(browser.refresh().outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.refresh(member.refreshToken()).outcome()).isEqualTo("200");
+        assertThat(api.refresh(user.refreshToken()).outcome()).isEqualTo("200");
         assertThat(arrive(browser, "kakao").text("outcome")).isEqualTo("ADDRESS_KNOWN");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"kakao", "naver", "other"})
     void a_link_ends_with_the_account_also_at_the_provider(String provider) {
-        var member = api.aMember(email);
+        var user = api.aUser(email);
         arrive(browser, provider);
         assertThat(browser.link(email, PASSWORD).outcome()).isEqualTo("204");
 
-        api.leave(member);
+        api.leave(user);
 
         await().until(() -> providers.unlinked.contains(person.subject));
         await().until(() -> !subjectsIn("provider_unlink").contains(person.subject));
@@ -257,7 +257,7 @@ class ProviderLoginIT {
 
     @Test
     void a_provider_that_fails_to_end_a_link_is_asked_again() {
-        linkedMember();
+        linkedUser();
         providers.failing.add(person.subject);
 
         assertThat(unlink(PASSWORD)).isEqualTo("204");
@@ -326,7 +326,7 @@ class ProviderLoginIT {
         var used = browser.cookies.get("pending");
         assertThat(browser.signUp(email).outcome()).isEqualTo("204");
         browser.cookies.put("pending", used);
-        assertThat(browser.link(api.aMember().email(), PASSWORD).outcome()).isEqualTo(FAILED);
+        assertThat(browser.link(api.aUser().email(), PASSWORD).outcome()).isEqualTo(FAILED);
     }
 
     @Test
@@ -350,7 +350,7 @@ class ProviderLoginIT {
     }
 
     @Test
-    void a_member_without_a_password_adds_a_passkey_only_after_a_fresh_login() {
+    void a_user_without_a_password_adds_a_passkey_only_after_a_fresh_login() {
         arrive(browser, "kakao");
         browser.signUp(email);
         var device = new Device();
@@ -365,7 +365,7 @@ class ProviderLoginIT {
     }
 
     @Test
-    void a_passkey_that_rests_on_a_provider_ends_with_its_logins_when_its_member_becomes_staff() {
+    void a_passkey_that_rests_on_a_provider_ends_with_its_logins_when_its_user_becomes_staff() {
         arrive(browser, "kakao");
         browser.signUp(email);
         var device = new Device();
@@ -389,11 +389,11 @@ class ProviderLoginIT {
         return in.comeBack(provider, providers.logIn(in.begin(provider), person));
     }
 
-    private Api.Account linkedMember() {
-        var member = api.aMember(email);
+    private Api.Account linkedUser() {
+        var user = api.aUser(email);
         arrive(browser, "kakao");
         assertThat(browser.link(email, PASSWORD).outcome()).isEqualTo("204");
-        return member;
+        return user;
     }
 
     private String unlink(String password) {
@@ -405,7 +405,7 @@ class ProviderLoginIT {
         return api.post("/api/users/me/email", Map.of("email", to), bearer).outcome();
     }
 
-    private String lastLink(String memberId) {
-        return events.tokens(memberId).getLast();
+    private String lastLink(String userId) {
+        return events.tokens(userId).getLast();
     }
 }

@@ -36,12 +36,12 @@ class RefreshIT {
     }
 
     @Test
-    void members_see_their_logins() {
-        var member = api.aMember();
-        api.logout(member.refreshToken());
-        api.login(member.email(), Api.PASSWORD);
+    void users_see_their_logins() {
+        var user = api.aUser();
+        api.logout(user.refreshToken());
+        api.login(user.email(), Api.PASSWORD);
 
-        var logins = api.get("/api/users/me/logins", member.bearer()).json();
+        var logins = api.get("/api/users/me/logins", user.bearer()).json();
 
         assertThat(logins).hasSize(2);
         assertThat(logins).filteredOn(login -> login.has("endedAt")).hasSize(1);
@@ -49,29 +49,29 @@ class RefreshIT {
 
     @Test
     void a_refresh_token_gets_new_tokens_and_is_used_up() {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var renewed = api.refresh(member.refreshToken());
+        var renewed = api.refresh(user.refreshToken());
 
         assertThat(renewed.status()).isEqualTo(200);
         assertThat(renewed.json().propertyNames())
                 .containsExactlyInAnyOrder("accessToken", "tokenType", "expiresIn", "refreshToken");
-        assertThat(renewed.text("refreshToken")).isNotEqualTo(member.refreshToken());
+        assertThat(renewed.text("refreshToken")).isNotEqualTo(user.refreshToken());
         assertThat(api.get("/api/users/me", bearer(renewed.text("accessToken"))).text("id"))
-                .isEqualTo(member.id());
+                .isEqualTo(user.id());
     }
 
     @Test
     void reusing_a_refresh_token_ends_that_login_only() {
-        var member = api.aMember();
-        var otherLogin = api.login(member.email(), PASSWORD).text("refreshToken");
-        var second = api.refresh(member.refreshToken()).text("refreshToken");
+        var user = api.aUser();
+        var otherLogin = api.login(user.email(), PASSWORD).text("refreshToken");
+        var second = api.refresh(user.refreshToken()).text("refreshToken");
         var third = api.refresh(second).text("refreshToken");
 
-        var reused = api.refresh(member.refreshToken());
+        var reused = api.refresh(user.refreshToken());
 
         assertThat(reused.outcome()).isEqualTo("401 REFRESH_REUSED");
-        assertThat(api.isRevoked(member.accessToken())).isTrue();
+        assertThat(api.isRevoked(user.accessToken())).isTrue();
         assertThat(api.refresh(second).outcome()).isEqualTo("401 REFRESH_REUSED");
         assertThat(api.refresh(third).outcome()).isEqualTo("401 REFRESH_REUSED");
         assertThat(api.refresh(third).outcome()).isEqualTo("401 REFRESH_REUSED");
@@ -80,9 +80,9 @@ class RefreshIT {
 
     @Test
     void concurrent_refreshes_with_one_token_end_the_login() {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var answers = AtOnce.run(12, _ -> api.refresh(member.refreshToken()));
+        var answers = AtOnce.run(12, _ -> api.refresh(user.refreshToken()));
 
         assertThat(answers.stream().map(Api.Answer::outcome))
                 .containsOnlyOnce("200")
@@ -99,7 +99,7 @@ class RefreshIT {
         assertThat(api.refresh("").outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.refresh("' or true --").outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.refresh("x".repeat(100_000)).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.refresh(api.aMember().accessToken()).outcome())
+        assertThat(api.refresh(api.aUser().accessToken()).outcome())
                 .isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.post("/api/auth/refresh", "{}").outcome()).isEqualTo("400 INVALID_REQUEST");
         assertThat(api.send("POST", "/api/auth/refresh", BodyPublishers.noBody()).outcome())
@@ -108,9 +108,9 @@ class RefreshIT {
 
     @Test
     void a_refresh_token_expires_and_its_successor_has_the_full_lifetime() {
-        var member = api.aMember();
+        var user = api.aUser();
         clock.advance(LIFETIME.minusSeconds(1));
-        var second = api.refresh(member.refreshToken());
+        var second = api.refresh(user.refreshToken());
         assertThat(second.status()).isEqualTo(200);
         clock.advance(LIFETIME.minusSeconds(1));
         var third = api.refresh(second.text("refreshToken"));
@@ -124,7 +124,7 @@ class RefreshIT {
 
     @Test
     void a_customers_login_ends_after_ninety_days_however_often_it_is_renewed() {
-        var token = api.aMember().refreshToken();
+        var token = api.aUser().refreshToken();
         for (int i = 0; i < 3; i++) {
             clock.advance(LIFETIME.minusSeconds(1));
             token = api.refresh(token).text("refreshToken");
@@ -148,62 +148,62 @@ class RefreshIT {
 
     @Test
     void a_logout_revokes_the_access_tokens_of_that_login_only() {
-        var member = api.aMember();
-        var renewed = api.refresh(member.refreshToken());
-        var otherLogin = api.login(member.email(), PASSWORD);
+        var user = api.aUser();
+        var renewed = api.refresh(user.refreshToken());
+        var otherLogin = api.login(user.email(), PASSWORD);
 
         api.logout(renewed.text("refreshToken"));
 
-        assertThat(api.isRevoked(member.accessToken())).isTrue();
+        assertThat(api.isRevoked(user.accessToken())).isTrue();
         assertThat(api.isRevoked(renewed.text("accessToken"))).isTrue();
         assertThat(api.isRevoked(otherLogin.text("accessToken"))).isFalse();
     }
 
     @Test
     void a_logout_is_listed_until_its_access_tokens_have_expired() {
-        var member = api.aMember();
-        api.logout(member.refreshToken());
-        assertThat(api.revocations(member.id(), "?seconds=10")).hasSize(1);
+        var user = api.aUser();
+        api.logout(user.refreshToken());
+        assertThat(api.revocations(user.id(), "?seconds=10")).hasSize(1);
 
         clock.advance(AccessTokenIssuer.LIFETIME.plusMinutes(1));
-        assertThat(api.revocations(member.id(), "?seconds=10")).isEmpty();
-        assertThat(api.isRevoked(member.accessToken())).isTrue();
+        assertThat(api.revocations(user.id(), "?seconds=10")).isEmpty();
+        assertThat(api.isRevoked(user.accessToken())).isTrue();
 
         clock.advance(Duration.ofMinutes(5));
-        assertThat(api.revocations(member.id(), "")).isEmpty();
+        assertThat(api.revocations(user.id(), "")).isEmpty();
     }
 
     @Test
-    void many_logouts_of_a_member_all_count_and_take_limited_room() {
-        var member = api.aMember();
+    void many_logouts_of_a_user_all_count_and_take_limited_room() {
+        var user = api.aUser();
         var loggedOut = new ArrayList<String>();
 
         for (int i = 0; i < Revocation.LOGINS_MAX + 2; i++) {
-            var login = api.login(member.email(), PASSWORD);
+            var login = api.login(user.email(), PASSWORD);
             api.logout(login.text("refreshToken"));
             loggedOut.add(login.text("accessToken"));
             clock.advance(Duration.ofSeconds(1));
         }
 
-        assertThat(api.revocations(member.id(), ""))
+        assertThat(api.revocations(user.id(), ""))
                 .singleElement()
                 .satisfies(it -> assertThat(it.logins()).hasSize(Revocation.LOGINS_MAX));
         assertThat(loggedOut).allMatch(api::isRevoked);
-        assertThat(api.isRevoked(api.refresh(member.refreshToken()).text("accessToken"))).isFalse();
+        assertThat(api.isRevoked(api.refresh(user.refreshToken()).text("accessToken"))).isFalse();
     }
 
     @Test
     void logging_out_twice_has_one_effect() {
-        var member = api.aMember();
-        var second = api.refresh(member.refreshToken()).text("refreshToken");
-        var otherLogin = api.login(member.email(), PASSWORD).text("refreshToken");
+        var user = api.aUser();
+        var second = api.refresh(user.refreshToken()).text("refreshToken");
+        var otherLogin = api.login(user.email(), PASSWORD).text("refreshToken");
 
         assertThat(api.logout(second).status()).isEqualTo(204);
         assertThat(api.logout(second).status()).isEqualTo(204);
         assertThat(api.logout(second).body()).isEmpty();
 
         assertThat(api.refresh(second).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.refresh(member.refreshToken()).outcome())
+        assertThat(api.refresh(user.refreshToken()).outcome())
                 .as("it was spent before")
                 .isEqualTo("401 REFRESH_REUSED");
         assertThat(api.refresh(otherLogin).status()).isEqualTo(200);
@@ -213,10 +213,10 @@ class RefreshIT {
 
     @Test
     void a_changed_name_is_in_the_next_access_token() {
-        var member = api.aMember();
-        api.patch("/api/users/me", Map.of("name", "Bora 🍷"), member.bearer());
+        var user = api.aUser();
+        api.patch("/api/users/me", Map.of("name", "Bora 🍷"), user.bearer());
 
-        var token = api.refresh(member.refreshToken()).text("accessToken");
+        var token = api.refresh(user.refreshToken()).text("accessToken");
 
         var claims =
                 new String(
@@ -227,8 +227,8 @@ class RefreshIT {
 
     @Test
     void the_database_contains_no_usable_refresh_tokens() {
-        var member = api.aMember();
-        var bytes = Base64.getUrlDecoder().decode(member.refreshToken());
+        var user = api.aUser();
+        var bytes = Base64.getUrlDecoder().decode(user.refreshToken());
 
         var rows =
                 jdbc.sql(
@@ -239,8 +239,8 @@ class RefreshIT {
                                 join refresh_family f on f.id = t.family_id
                                 where f.customer_id = :id
                                 """)
-                        .param("token", member.refreshToken())
-                        .param("id", UUID.fromString(member.id()))
+                        .param("token", user.refreshToken())
+                        .param("id", UUID.fromString(user.id()))
                         .query((row, _) -> row.getInt("length") + " " + row.getBoolean("hashed"))
                         .list();
 

@@ -37,9 +37,9 @@ class RenewalBatchIT {
 
     @Test
     void each_renewal_of_a_batch_gets_its_own_answer() {
-        var anna = api.aMember();
-        var bert = api.aMember();
-        var robbed = api.aMember();
+        var anna = api.aUser();
+        var bert = api.aUser();
+        var robbed = api.aUser();
         api.refresh(robbed.refreshToken());
         clock.advance(Duration.ofSeconds(30));
 
@@ -55,18 +55,18 @@ class RenewalBatchIT {
 
         assertThat(outcomes(replies))
                 .containsExactly("204", "401 BAD_CREDENTIALS", "401 REFRESH_REUSED", "204", "204");
-        assertThat(memberOf(replies.get(0))).isEqualTo(anna.id());
-        assertThat(memberOf(replies.get(3))).isEqualTo(bert.id());
+        assertThat(userOf(replies.get(0))).isEqualTo(anna.id());
+        assertThat(userOf(replies.get(3))).isEqualTo(bert.id());
         assertThat(successorIn(replies.get(4))).isEqualTo(successorIn(replies.get(0)));
         assertThat(successorIn(replies.get(2))).isEmpty();
         assertThat(api.isRevoked(robbed.accessToken())).isTrue();
-        assertThat(memberOf(renew(0, List.of(successorIn(replies.get(3)))).get(0)))
+        assertThat(userOf(renew(0, List.of(successorIn(replies.get(3)))).get(0)))
                 .isEqualTo(bert.id());
     }
 
     @Test
     void the_wait_at_the_gateway_does_not_make_a_repeat_look_like_theft() {
-        var token = List.of(api.aMember().refreshToken());
+        var token = List.of(api.aUser().refreshToken());
         renew(0, token);
         clock.advance(Duration.ofSeconds(45));
 
@@ -76,7 +76,7 @@ class RenewalBatchIT {
 
     @Test
     void a_retry_with_the_same_key_gets_the_same_successor_however_late_it_comes() {
-        var token = api.aMember().refreshToken();
+        var token = api.aUser().refreshToken();
         var lost = renewWithKey("owner", token);
         clock.advance(Duration.ofHours(1));
 
@@ -93,8 +93,8 @@ class RenewalBatchIT {
 
     @Test
     void a_spent_token_with_another_key_or_none_ends_the_login() {
-        var anna = api.aMember();
-        var bert = api.aMember();
+        var anna = api.aUser();
+        var bert = api.aUser();
         renewWithKey("thief", anna.refreshToken());
         renewWithKey("owner", bert.refreshToken());
         clock.advance(Duration.ofSeconds(30));
@@ -112,7 +112,7 @@ class RenewalBatchIT {
 
     @Test
     void batches_with_the_same_tokens_at_once_end_no_login() {
-        var tokens = Stream.generate(() -> api.aMember().refreshToken()).limit(3).toList();
+        var tokens = Stream.generate(() -> api.aUser().refreshToken()).limit(3).toList();
 
         var batches = AtOnce.run(6, i -> renew(0, i % 2 == 0 ? tokens : tokens.reversed()));
 
@@ -121,7 +121,7 @@ class RenewalBatchIT {
 
     @Test
     void batches_that_end_the_same_logins_in_opposite_orders_do_not_deadlock() {
-        var first = Stream.generate(() -> api.aMember().refreshToken()).limit(4).toList();
+        var first = Stream.generate(() -> api.aUser().refreshToken()).limit(4).toList();
         var second = renew(0, first).valueStream().map(RenewalBatchIT::successorIn).toList();
         renew(0, second);
 
@@ -135,14 +135,14 @@ class RenewalBatchIT {
 
     @Test
     void a_renewal_that_cannot_be_stored_fails_alone_and_keeps_its_cookies() {
-        var faulty = api.aMember().refreshToken();
+        var faulty = api.aUser().refreshToken();
         api.refresh(faulty);
         // Its successor exists already, so it cannot be inserted again.
         jdbc.sql("update refresh_token set spent_at = null where token_hash = :hash")
                 .param("hash", Sha256.of(faulty))
                 .update();
 
-        var replies = renew(0, List.of(faulty, api.aMember().refreshToken()));
+        var replies = renew(0, List.of(faulty, api.aUser().refreshToken()));
 
         assertThat(outcomes(replies)).containsExactly("500 INTERNAL_ERROR", "204");
         assertThat(replies.get(0).get("cookies")).isEmpty();
@@ -179,7 +179,7 @@ class RenewalBatchIT {
                 .toList();
     }
 
-    private String memberOf(JsonNode reply) {
+    private String userOf(JsonNode reply) {
         return api.get("/api/users/me", Api.bearer(cookie(reply, "__Host-access"))).text("id");
     }
 

@@ -28,7 +28,7 @@ class SessionIT {
 
     @Test
     void a_login_sets_cookies_and_returns_no_token() {
-        var answer = login(api.aMember());
+        var answer = login(api.aUser());
 
         assertThat(answer.status()).isEqualTo(204);
         assertThat(answer.body()).isEmpty();
@@ -54,9 +54,9 @@ class SessionIT {
 
     @Test
     void over_https_the_cookies_are_secure_and_have_a_prefix() {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var answer = login(member, HTTPS);
+        var answer = login(user, HTTPS);
         var refreshed = refresh("__Secure-refresh=" + value(answer, "__Secure-refresh"), HTTPS);
 
         assertThat(refreshed.status()).isEqualTo(204);
@@ -74,10 +74,10 @@ class SessionIT {
 
     @Test
     void a_refused_login_is_the_same_problem_as_at_the_token_api_and_sets_nothing() {
-        var member = api.aMember();
+        var user = api.aUser();
 
         var refused =
-                api.post("/api/session", Map.of("email", member.email(), "password", "wrong"));
+                api.post("/api/session", Map.of("email", user.email(), "password", "wrong"));
 
         assertThat(refused.outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(cookies(refused)).isEmpty();
@@ -85,23 +85,23 @@ class SessionIT {
 
     @Test
     void a_browser_that_has_logged_in_before_does_not_wait_for_others_in_its_network() {
-        var member = api.aMember();
-        var other = api.aMember();
-        var known = "browser=" + value(login(member), "browser");
+        var user = api.aUser();
+        var other = api.aUser();
+        var known = "browser=" + value(login(user), "browser");
         var strange = "browser=" + value(login(other), "browser");
         for (int i = 0; i < 5; i++) {
-            api.login(member.email(), "wrong");
+            api.login(user.email(), "wrong");
         }
 
-        assertThat(login(member).outcome()).isEqualTo("429 LOGIN_LOCKED");
-        assertThat(login(member, "Cookie", strange).outcome()).isEqualTo("429 LOGIN_LOCKED");
-        assertThat(login(member, "Cookie", known + "x").outcome()).isEqualTo("429 LOGIN_LOCKED");
-        assertThat(login(member, "Cookie", known).status()).isEqualTo(204);
+        assertThat(login(user).outcome()).isEqualTo("429 LOGIN_LOCKED");
+        assertThat(login(user, "Cookie", strange).outcome()).isEqualTo("429 LOGIN_LOCKED");
+        assertThat(login(user, "Cookie", known + "x").outcome()).isEqualTo("429 LOGIN_LOCKED");
+        assertThat(login(user, "Cookie", known).status()).isEqualTo(204);
     }
 
     @Test
     void a_refresh_repeated_within_thirty_seconds_gets_the_same_refresh_token() {
-        var first = value(login(api.aMember()), "refresh");
+        var first = value(login(api.aUser()), "refresh");
         var answered = refresh("refresh=" + first);
         clock.advance(Duration.ofSeconds(29));
 
@@ -114,7 +114,7 @@ class SessionIT {
 
     @Test
     void two_tabs_that_refresh_at_once_stay_logged_in() {
-        var token = value(login(api.aMember()), "refresh");
+        var token = value(login(api.aUser()), "refresh");
 
         var answers = AtOnce.run(12, _ -> refresh("refresh=" + token));
 
@@ -125,10 +125,10 @@ class SessionIT {
 
     @Test
     void reusing_an_older_refresh_token_ends_the_login() {
-        var late = value(login(api.aMember()), "refresh");
+        var late = value(login(api.aUser()), "refresh");
         refresh("refresh=" + late);
         clock.advance(Duration.ofSeconds(30));
-        var first = value(login(api.aMember()), "refresh");
+        var first = value(login(api.aUser()), "refresh");
         var second = value(refresh("refresh=" + first), "refresh");
         var third = value(refresh("refresh=" + second), "refresh");
 
@@ -139,7 +139,7 @@ class SessionIT {
 
     @Test
     void the_token_api_refuses_every_used_refresh_token() {
-        var token = value(login(api.aMember()), "refresh");
+        var token = value(login(api.aUser()), "refresh");
         refresh("refresh=" + token);
 
         assertThat(api.refresh(token).outcome()).isEqualTo("401 REFRESH_REUSED");
@@ -158,7 +158,7 @@ class SessionIT {
 
     @Test
     void a_logout_ends_the_login_and_clears_the_cookies() {
-        var token = value(login(api.aMember()), "refresh");
+        var token = value(login(api.aUser()), "refresh");
 
         var answer = api.delete("/api/session", "Cookie", "refresh=" + token);
 
@@ -170,19 +170,19 @@ class SessionIT {
 
     @Test
     void a_new_login_of_a_browser_ends_the_one_that_it_replaces() {
-        var member = api.aMember();
-        var first = login(member);
+        var user = api.aUser();
+        var first = login(user);
 
-        var second = login(member, "Cookie", "refresh=" + value(first, "refresh"));
+        var second = login(user, "Cookie", "refresh=" + value(first, "refresh"));
 
         assertThat(api.isRevoked(value(first, "access"))).isTrue();
         assertThat(api.isRevoked(value(second, "access"))).isFalse();
-        assertThat(api.isRevoked(member.accessToken())).isFalse();
+        assertThat(api.isRevoked(user.accessToken())).isFalse();
     }
 
-    private Api.Answer login(Api.Account member, String... headers) {
+    private Api.Answer login(Api.Account user, String... headers) {
         return api.post(
-                "/api/session", Map.of("email", member.email(), "password", PASSWORD), headers);
+                "/api/session", Map.of("email", user.email(), "password", PASSWORD), headers);
     }
 
     private Api.Answer refresh(String cookie, String... headers) {

@@ -14,8 +14,8 @@ import com.winemall.user.Api.Answer;
 import com.winemall.user.Device;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
-import com.winemall.user.member.MemberRepository;
-import com.winemall.user.member.SecurityChangePublisher;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.SecurityChangePublisher;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.secondfactor.SecondFactorService.SecondFactorSettings;
@@ -45,7 +45,7 @@ class SecondFactorIT {
     private final PasskeyRepository passkeys;
     private final Api api;
     private final TestClock clock;
-    private final MemberRepository members;
+    private final UserRepository users;
     private final SessionRepository sessions;
     private final JdbcClient jdbc;
     private final LoginAttemptLimiter attempts;
@@ -58,7 +58,7 @@ class SecondFactorIT {
             PasskeyRepository passkeys,
             Api api,
             TestClock clock,
-            MemberRepository members,
+            UserRepository users,
             SessionRepository sessions,
             JdbcClient jdbc,
             LoginAttemptLimiter attempts,
@@ -69,7 +69,7 @@ class SecondFactorIT {
         this.passkeys = passkeys;
         this.api = api;
         this.clock = clock;
-        this.members = members;
+        this.users = users;
         this.sessions = sessions;
         this.jdbc = jdbc;
         this.attempts = attempts;
@@ -80,93 +80,93 @@ class SecondFactorIT {
     @Test
     void the_app_shows_the_shops_name() {
         var enrolment =
-                api.post(OWN, Map.of("password", PASSWORD), api.confirmed(api.aMember()).bearer());
+                api.post(OWN, Map.of("password", PASSWORD), api.confirmed(api.aUser()).bearer());
 
         assertThat(enrolment.json().path("uri").asString()).endsWith("&issuer=Test%20Cellar");
     }
 
     @Test
     void a_login_needs_a_code_after_the_right_password_and_each_code_counts_once() {
-        var member = api.aMember();
-        var key = enrol(member);
-        assertThat(api.login(member.email(), PASSWORD).status()).isEqualTo(200);
-        var recoveryCode = confirm(member, key).json().at("/recoveryCodes/0").asString();
+        var user = api.aUser();
+        var key = enrol(user);
+        assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
+        var recoveryCode = confirm(user, key).json().at("/recoveryCodes/0").asString();
         var used = code(key);
 
-        assertThat(api.login(member.email(), "wrong").outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.login(member.email(), PASSWORD).outcome()).isEqualTo("401 CODE_REQUIRED");
-        assertThat(login(member, used).outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+        assertThat(api.login(user.email(), "wrong").outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 CODE_REQUIRED");
+        assertThat(login(user, used).outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
         clock.advance(Duration.ofSeconds(30));
-        assertThat(login(member, code(key)).status()).isEqualTo(200);
-        assertThat(login(member, code(key)).outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
-        assertThat(login(member, recoveryCode.toUpperCase(Locale.ROOT)).status()).isEqualTo(200);
-        assertThat(login(member, recoveryCode).outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+        assertThat(login(user, code(key)).status()).isEqualTo(200);
+        assertThat(login(user, code(key)).outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+        assertThat(login(user, recoveryCode.toUpperCase(Locale.ROOT)).status()).isEqualTo(200);
+        assertThat(login(user, recoveryCode).outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
         clock.advance(Duration.ofSeconds(30));
         var browser =
-                Map.of("email", member.email(), "password", PASSWORD, "code", " " + code(key));
+                Map.of("email", user.email(), "password", PASSWORD, "code", " " + code(key));
         assertThat(api.post("/api/session", browser).status()).isEqualTo(204);
     }
 
     @Test
     void wrong_codes_slow_down_like_wrong_passwords() {
-        var member = api.aMember();
-        var key = enrol(member);
-        confirm(member, key);
+        var user = api.aUser();
+        var key = enrol(user);
+        confirm(user, key);
         clock.advance(Duration.ofSeconds(30));
 
         for (int i = 0; i < 5; i++) {
-            assertThat(login(member, "000000").outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+            assertThat(login(user, "000000").outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
         }
 
-        assertThat(login(member, code(key)).outcome()).isEqualTo("429 LOGIN_LOCKED");
+        assertThat(login(user, code(key)).outcome()).isEqualTo("429 LOGIN_LOCKED");
         clock.advance(Duration.ofSeconds(30));
-        assertThat(login(member, code(key)).status()).isEqualTo(200);
+        assertThat(login(user, code(key)).status()).isEqualTo(200);
     }
 
     @Test
-    void members_remove_it_with_a_code_and_administrators_without() {
-        var member = api.aMember();
-        var other = api.aMember();
-        var key = enrol(member);
-        confirm(member, key);
+    void users_remove_it_with_a_code_and_administrators_without() {
+        var user = api.aUser();
+        var other = api.aUser();
+        var key = enrol(user);
+        confirm(user, key);
         confirm(other, enrol(other));
         clock.advance(Duration.ofSeconds(30));
 
-        assertThat(remove(member, "000000").outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
-        assertThat(api.post(OWN, Map.of("password", PASSWORD), member.bearer()).outcome())
+        assertThat(remove(user, "000000").outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+        assertThat(api.post(OWN, Map.of("password", PASSWORD), user.bearer()).outcome())
                 .isEqualTo("409 SECOND_FACTOR_ON");
-        assertThat(api.get(OWN, member.bearer()).body()).isEqualTo("{\"on\":true}");
-        assertThat(remove(member, code(key)).status()).isEqualTo(204);
-        assertThat(api.login(member.email(), PASSWORD).status()).isEqualTo(200);
+        assertThat(api.get(OWN, user.bearer()).body()).isEqualTo("{\"on\":true}");
+        assertThat(remove(user, code(key)).status()).isEqualTo(204);
+        assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
 
         var path = "/api/staff/" + other.id() + "/second-factor";
-        assertThat(api.delete(path, member.bearer()).outcome()).isEqualTo("403 FORBIDDEN");
+        assertThat(api.delete(path, user.bearer()).outcome()).isEqualTo("403 FORBIDDEN");
         assertThat(api.delete(path, bearer(api.administratorToken())).status()).isEqualTo(204);
         assertThat(api.delete(path, bearer(api.administratorToken())).outcome())
                 .isEqualTo("404 NOT_FOUND");
         assertThat(api.isRevoked(other.accessToken())).isTrue();
-        assertThat(api.isRevoked(member.accessToken())).isFalse();
+        assertThat(api.isRevoked(user.accessToken())).isFalse();
         assertThat(api.login(other.email(), PASSWORD).status()).isEqualTo(200);
     }
 
     @Test
     void it_needs_a_confirmed_address() {
-        var answer = api.post(OWN, Map.of("password", PASSWORD), api.aMember().bearer());
+        var answer = api.post(OWN, Map.of("password", PASSWORD), api.aUser().bearer());
 
         assertThat(answer.outcome()).isEqualTo("403 EMAIL_NOT_CONFIRMED");
     }
 
     @Test
     void setting_it_up_ends_the_other_logins() {
-        var member = api.aMember();
-        var other = api.login(member.email(), PASSWORD);
+        var user = api.aUser();
+        var other = api.login(user.email(), PASSWORD);
 
-        confirm(member, enrol(member));
+        confirm(user, enrol(user));
 
         assertThat(api.isRevoked(other.text("accessToken"))).isTrue();
         assertThat(api.refresh(other.text("refreshToken")).status()).isEqualTo(401);
-        assertThat(api.isRevoked(member.accessToken())).isFalse();
-        assertThat(api.refresh(member.refreshToken()).status()).isEqualTo(200);
+        assertThat(api.isRevoked(user.accessToken())).isFalse();
+        assertThat(api.refresh(user.refreshToken()).status()).isEqualTo(200);
     }
 
     @Test
@@ -194,45 +194,45 @@ class SecondFactorIT {
     void in_a_real_shop_staff_have_their_role_only_while_they_have_it() {
         var strict = factorsOf(new MockEnvironment(), false);
         var demo = new MockEnvironment().withProperty(Providers.PAYMENTS, "SIMULATOR");
-        var account = api.aMember();
-        jdbc.sql("update member set role = 'SUPPORT' where id = :id")
+        var account = api.aUser();
+        jdbc.sql("update user_account set role = 'SUPPORT' where id = :id")
                 .param("id", UUID.fromString(account.id()))
                 .update();
-        var member = members.findOneById(UUID.fromString(account.id())).orElseThrow();
+        var user = users.findOneById(UUID.fromString(account.id())).orElseThrow();
 
-        assertThat(factorsOf(demo, false).roleOf(member)).isEqualTo(Role.SUPPORT);
-        assertThat(factorsOf(demo, true).roleOf(member)).isEqualTo(Role.CUSTOMER);
-        assertThat(strict.roleOf(member)).isEqualTo(Role.CUSTOMER);
+        assertThat(factorsOf(demo, false).roleOf(user)).isEqualTo(Role.SUPPORT);
+        assertThat(factorsOf(demo, true).roleOf(user)).isEqualTo(Role.CUSTOMER);
+        assertThat(strict.roleOf(user)).isEqualTo(Role.CUSTOMER);
         confirm(account, enrol(account));
-        assertThat(strict.roleOf(member)).isEqualTo(Role.SUPPORT);
+        assertThat(strict.roleOf(user)).isEqualTo(Role.SUPPORT);
         assertThat(api.get("/api/staff?size=100", bearer(api.administratorToken())).body())
                 .contains("\"secondFactor\":true");
-        strict.remove(member.id(), member.id());
+        strict.remove(user.id(), user.id());
         assertThat(api.isRevoked(account.accessToken())).isTrue();
     }
 
     @Test
     void a_passkey_replaces_the_code_only_if_a_code_was_shown_for_it() {
-        var member = api.confirmed(api.aMember());
+        var user = api.confirmed(api.aUser());
         var password = Map.of("password", PASSWORD);
         var device = new Device();
-        assertThat(device.addTo(api, member.bearer(), password).outcome()).isEqualTo("201");
-        var begun = api.post("/api/users/me/passkeys/challenge", password, member.bearer());
+        assertThat(device.addTo(api, user.bearer(), password).outcome()).isEqualTo("201");
+        var begun = api.post("/api/users/me/passkeys/challenge", password, user.bearer());
 
-        var code = confirm(member, enrol(member)).json().at("/recoveryCodes/0").asString();
+        var code = confirm(user, enrol(user)).json().at("/recoveryCodes/0").asString();
 
         assertThat(device.logIn(api).outcome()).isEqualTo("401 PASSKEY_UNKNOWN");
         assertThat(
-                        api.post("/api/users/me/passkeys", device.create(begun), member.bearer())
+                        api.post("/api/users/me/passkeys", device.create(begun), user.bearer())
                                 .outcome())
                 .isEqualTo("401 PASSKEY_REFUSED");
-        assertThat(device.addTo(api, member.bearer(), password).outcome())
+        assertThat(device.addTo(api, user.bearer(), password).outcome())
                 .isEqualTo("401 CODE_REQUIRED");
-        device.addTo(api, member.bearer(), Map.of("password", PASSWORD, "code", code));
+        device.addTo(api, user.bearer(), Map.of("password", PASSWORD, "code", code));
         assertThat(device.logIn(api).outcome()).isEqualTo("204");
 
         api.delete(
-                "/api/staff/" + member.id() + "/second-factor", bearer(api.administratorToken()));
+                "/api/staff/" + user.id() + "/second-factor", bearer(api.administratorToken()));
 
         assertThat(device.logIn(api).outcome())
                 .as("the passkey may be on the lost phone")
@@ -241,12 +241,12 @@ class SecondFactorIT {
 
     @Test
     void an_emailed_link_does_not_bypass_the_second_factor() {
-        var member = api.aMember();
-        confirm(member, enrol(member));
+        var user = api.aUser();
+        confirm(user, enrol(user));
 
         try (var links = new UserEvents(jdbc)) {
-            api.post("/api/auth/login-links", Map.of("email", member.email()));
-            var token = links.tokens(member.id()).getLast();
+            api.post("/api/auth/login-links", Map.of("email", user.email()));
+            var token = links.tokens(user.id()).getLast();
 
             assertThat(api.post("/api/session/login-link", Map.of("token", token)).outcome())
                     .isEqualTo("400 INVALID_LINK");
@@ -256,7 +256,7 @@ class SecondFactorIT {
                                             Map.of("token", token, "password", PASSWORD))
                                     .outcome())
                     .isEqualTo("204");
-            assertThat(api.login(member.email(), PASSWORD).outcome())
+            assertThat(api.login(user.email(), PASSWORD).outcome())
                     .isEqualTo("401 CODE_REQUIRED");
         }
     }
@@ -270,7 +270,7 @@ class SecondFactorIT {
                 jdbc,
                 attempts,
                 secret,
-                members,
+                users,
                 sessions,
                 settings,
                 shop,
@@ -278,9 +278,9 @@ class SecondFactorIT {
                 clock);
     }
 
-    private byte[] enrol(Account member) {
-        api.confirmed(member);
-        var answer = api.post(OWN, Map.of("password", PASSWORD), member.bearer());
+    private byte[] enrol(Account user) {
+        api.confirmed(user);
+        var answer = api.post(OWN, Map.of("password", PASSWORD), user.bearer());
         assertThat(answer.status()).isEqualTo(201);
         var digits =
                 answer.text("secret")
@@ -299,24 +299,24 @@ class SecondFactorIT {
         return key;
     }
 
-    private Answer confirm(Account member, byte[] key) {
-        var answer = api.post(OWN + "/confirmation", Map.of("code", code(key)), member.bearer());
+    private Answer confirm(Account user, byte[] key) {
+        var answer = api.post(OWN + "/confirmation", Map.of("code", code(key)), user.bearer());
         assertThat(answer.status()).isEqualTo(200);
         return answer;
     }
 
-    private Answer remove(Account member, String code) {
+    private Answer remove(Account user, String code) {
         var body = json(Map.of("password", PASSWORD, "code", code));
-        return api.send("DELETE", OWN, body, member.bearer());
+        return api.send("DELETE", OWN, body, user.bearer());
     }
 
-    private Answer login(Account member, String code) {
+    private Answer login(Account user, String code) {
         return api.post(
                 "/api/auth/login",
-                Map.of("email", member.email(), "password", PASSWORD, "code", code));
+                Map.of("email", user.email(), "password", PASSWORD, "code", code));
     }
 
-    /// What the member's app shows now.
+    /// What the user's app shows now.
     private String code(byte[] key) {
         return Totp.code(key, clock.instant().getEpochSecond() / 30);
     }

@@ -36,29 +36,29 @@ class SessionExpiryIT {
 
     @Test
     void expired_tokens_and_logins_are_deleted() {
-        var member = api.aMember();
+        var user = api.aUser();
         clock.advance(Duration.ofDays(20));
-        var alive = api.refresh(api.login(member.email(), PASSWORD).text("refreshToken"));
+        var alive = api.refresh(api.login(user.email(), PASSWORD).text("refreshToken"));
         clock.advance(Duration.ofDays(10));
 
         housekeeping.tidy(sessions);
 
-        assertThat(count("refresh_family f where f.customer_id = :id", member)).isEqualTo(1);
+        assertThat(count("refresh_family f where f.customer_id = :id", user)).isEqualTo(1);
         assertThat(
                         count(
                                 """
                                 refresh_token t join refresh_family f on f.id = t.family_id
                                 where f.customer_id = :id
                                 """,
-                                member))
+                                user))
                 .isEqualTo(2);
-        assertThat(api.refresh(member.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
+        assertThat(api.refresh(user.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.refresh(alive.text("refreshToken")).status()).isEqualTo(200);
     }
 
-    private int count(String what, Api.Account member) {
+    private int count(String what, Api.Account user) {
         return jdbc.sql("select count(*) from " + what)
-                .param("id", UUID.fromString(member.id()))
+                .param("id", UUID.fromString(user.id()))
                 .query(Integer.class)
                 .single();
     }

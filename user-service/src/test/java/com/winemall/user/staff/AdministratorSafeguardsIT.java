@@ -44,7 +44,7 @@ class AdministratorSafeguardsIT {
         this.jdbc = jdbc;
         this.clock = clock;
         this.events = new UserEvents(jdbc);
-        this.owner = aMemberWith("ADMIN");
+        this.owner = aUserWith("ADMIN");
     }
 
     /// Other tests rely on the first administrator being the only one.
@@ -55,7 +55,7 @@ class AdministratorSafeguardsIT {
 
     @Test
     void keys_and_roles_need_a_login_of_the_last_five_minutes_which_a_refresh_does_not_give() {
-        var colleague = "/api/staff/" + aMemberWith("CELLAR").id();
+        var colleague = "/api/staff/" + aUserWith("CELLAR").id();
         var token = api.login(owner.email(), PASSWORD);
         clock.advance(Duration.ofSeconds(301));
         var refreshed = bearer(api.refresh(token.text("refreshToken")).text("accessToken"));
@@ -78,8 +78,8 @@ class AdministratorSafeguardsIT {
     @Test
     void each_change_asks_for_a_notice_and_an_administrator_who_is_removed_gets_it_too() {
         var invited = Api.anAddress();
-        var clerk = aMemberWith("CELLAR");
-        var rival = aMemberWith("ADMIN");
+        var clerk = aUserWith("CELLAR");
+        var rival = aUserWith("ADMIN");
         var administrators =
                 api.get("/lookups/administrators", ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
                         .body();
@@ -136,7 +136,7 @@ class AdministratorSafeguardsIT {
         var colleagues = createKey("Books", bearer(api.administratorToken())).text("key");
         var intruders = createKey("Backup", logIn()).text("key");
         var token = exchange(intruders).text("accessToken");
-        var accomplice = api.aMember();
+        var accomplice = api.aUser();
         invite(accomplice.email(), "ADMIN", logIn());
 
         assertThat(recover(method).status()).isIn(200, 204);
@@ -187,15 +187,15 @@ class AdministratorSafeguardsIT {
         };
     }
 
-    private Account aMemberWith(String role) {
-        var member = api.confirmed(api.aMember());
-        setRole(member, role);
-        return member;
+    private Account aUserWith(String role) {
+        var user = api.confirmed(api.aUser());
+        setRole(user, role);
+        return user;
     }
 
-    private void setRole(Account member, String role) {
-        jdbc.sql("update member set role = ? where id = ?::uuid")
-                .params(role, member.id())
+    private void setRole(Account user, String role) {
+        jdbc.sql("update user_account set role = ? where id = ?::uuid")
+                .params(role, user.id())
                 .update();
     }
 

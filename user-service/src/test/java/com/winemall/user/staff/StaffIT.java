@@ -45,7 +45,7 @@ class StaffIT {
     void keep_only_the_first_administrator() {
         jdbc.sql(
                         """
-                        update member
+                        update user_account
                         set role = 'CUSTOMER'
                         where role <> 'CUSTOMER' and email <> 'admin@winemall.local'
                         """)
@@ -59,70 +59,70 @@ class StaffIT {
 
     @Test
     void a_lost_role_revokes_the_access_tokens_and_a_first_one_does_not() {
-        var member = api.aMember();
-        invite(member.email(), "CELLAR");
-        accept(member, events.tokens(member.id()).getLast());
-        var asStaff = api.login(member.email(), PASSWORD).text("accessToken");
-        assertThat(api.isRevoked(member.accessToken())).isFalse();
+        var user = api.aUser();
+        invite(user.email(), "CELLAR");
+        accept(user, events.tokens(user.id()).getLast());
+        var asStaff = api.login(user.email(), PASSWORD).text("accessToken");
+        assertThat(api.isRevoked(user.accessToken())).isFalse();
 
-        assertThat(api.delete("/api/staff/" + member.id(), admin).status()).isEqualTo(204);
+        assertThat(api.delete("/api/staff/" + user.id(), admin).status()).isEqualTo(204);
 
         assertThat(api.isRevoked(asStaff)).isTrue();
-        assertThat(api.isRevoked(api.login(member.email(), PASSWORD).text("accessToken")))
+        assertThat(api.isRevoked(api.login(user.email(), PASSWORD).text("accessToken")))
                 .isFalse();
     }
 
     @Test
-    void an_invited_member_gets_the_role_by_following_the_link() throws ParseException {
-        var member = api.aMember();
+    void an_invited_user_gets_the_role_by_following_the_link() throws ParseException {
+        var user = api.aUser();
 
-        var invited = invite(member.email(), "CELLAR");
+        var invited = invite(user.email(), "CELLAR");
 
         assertThat(invited.status()).isEqualTo(201);
-        assertThat(invited.text("id")).isEqualTo(member.id());
-        assertThat(staff(member.id()).get("status").asString()).isEqualTo("INVITED");
-        assertThat(rolesAfterRefresh(member)).containsExactly("CUSTOMER");
+        assertThat(invited.text("id")).isEqualTo(user.id());
+        assertThat(staff(user.id()).get("status").asString()).isEqualTo("INVITED");
+        assertThat(rolesAfterRefresh(user)).containsExactly("CUSTOMER");
 
-        var token = events.tokens(member.id()).getLast();
-        assertThat(accept(member, token).status()).isEqualTo(204);
+        var token = events.tokens(user.id()).getLast();
+        assertThat(accept(user, token).status()).isEqualTo(204);
 
-        var again = api.login(member.email(), PASSWORD).text("accessToken");
+        var again = api.login(user.email(), PASSWORD).text("accessToken");
         assertThat(roles(again)).containsExactly("CUSTOMER", "CELLAR");
-        assertThat(staff(member.id()).get("status").asString()).isEqualTo("ACTIVE");
-        assertThat(accept(member, token).outcome()).isEqualTo("400 INVALID_LINK");
+        assertThat(staff(user.id()).get("status").asString()).isEqualTo("ACTIVE");
+        assertThat(accept(user, token).outcome()).isEqualTo("400 INVALID_LINK");
         var change = api.get("/api/staff/changes?size=1", admin).json().at("/content/0");
-        assertThat(change.get("memberId").asString()).isEqualTo(member.id());
+        assertThat(change.get("userId").asString()).isEqualTo(user.id());
         assertThat(change.get("from").asString()).isEqualTo("CUSTOMER");
         assertThat(change.get("to").asString()).isEqualTo("CELLAR");
         assertThat(change.get("changedByEmail").asString()).isEqualTo("admin@winemall.local");
     }
 
     @Test
-    void another_role_does_not_undo_what_the_member_changes_meanwhile(
+    void another_role_does_not_undo_what_the_user_changes_meanwhile(
             @Autowired TransactionOperations transaction) {
-        var member = anAdministrator();
+        var user = anAdministrator();
 
         var invited =
                 transaction.execute(_ -> {
-                    jdbc.sql("update member set name = 'Renamed' where id = ?::uuid")
-                            .param(member.id())
+                    jdbc.sql("update user_account set name = 'Renamed' where id = ?::uuid")
+                            .param(user.id())
                             .update();
                     var inviting =
-                            CompletableFuture.supplyAsync(() -> invite(member.email(), "CELLAR"));
+                            CompletableFuture.supplyAsync(() -> invite(user.email(), "CELLAR"));
                     await().until(() -> LockWaits.exist(jdbc));
                     return inviting;
                 });
 
         assertThat(invited.join().status()).isEqualTo(201);
-        var profile = api.get("/api/users/" + member.id(), admin);
+        var profile = api.get("/api/users/" + user.id(), admin);
         assertThat(profile.text("role")).isEqualTo("CELLAR");
         assertThat(profile.text("name")).isEqualTo("Renamed");
     }
 
     @Test
     void the_cellar_sees_who_a_customer_is() {
-        var colleague = api.aMember();
-        var customer = api.aMember();
+        var colleague = api.aUser();
+        var customer = api.aUser();
         invite(colleague.email(), "CELLAR");
         accept(colleague, events.tokens(colleague.id()).getLast());
         var login = api.login(colleague.email(), PASSWORD).text("accessToken");
@@ -134,11 +134,11 @@ class StaffIT {
 
     @Test
     void the_link_is_for_the_invited_account_only() {
-        var member = api.aMember();
-        var stranger = api.aMember();
-        invite(member.email(), "ADMIN");
+        var user = api.aUser();
+        var stranger = api.aUser();
+        invite(user.email(), "ADMIN");
 
-        var answer = accept(stranger, events.tokens(member.id()).getLast());
+        var answer = accept(stranger, events.tokens(user.id()).getLast());
 
         assertThat(answer.outcome()).isEqualTo("400 INVALID_LINK");
         assertThat(api.get("/api/users/me", stranger.bearer()).text("role")).isEqualTo("CUSTOMER");
@@ -192,7 +192,7 @@ class StaffIT {
     }
 
     private void setRoleOfTheFirst(String role) {
-        jdbc.sql("update member set role = :role where email = 'admin@winemall.local'")
+        jdbc.sql("update user_account set role = :role where email = 'admin@winemall.local'")
                 .param("role", role)
                 .update();
     }
@@ -212,34 +212,34 @@ class StaffIT {
     @Test
     void the_invitations_of_an_administrator_end_with_a_lesser_role() {
         var former = anAdministrator();
-        var member = api.aMember();
-        api.post("/api/staff", Map.of("email", member.email(), "role", "ADMIN"), former.bearer());
-        var token = events.tokens(member.id()).getLast();
+        var user = api.aUser();
+        api.post("/api/staff", Map.of("email", user.email(), "role", "ADMIN"), former.bearer());
+        var token = events.tokens(user.id()).getLast();
 
         invite(former.email(), "SUPPORT");
 
-        assertThat(accept(member, token).outcome()).isEqualTo("400 INVALID_LINK");
+        assertThat(accept(user, token).outcome()).isEqualTo("400 INVALID_LINK");
     }
 
     @Test
     void removing_a_role_or_an_invitation_twice_has_one_effect() {
-        var member = api.aMember();
-        invite(member.email(), "CELLAR");
-        var token = events.tokens(member.id()).getLast();
+        var user = api.aUser();
+        invite(user.email(), "CELLAR");
+        var token = events.tokens(user.id()).getLast();
 
-        assertThat(remove(member.id()).status()).isEqualTo(204);
-        assertThat(accept(member, token).outcome()).isEqualTo("400 INVALID_LINK");
-        assertThat(remove(member.id()).outcome()).isEqualTo("404 NOT_FOUND");
+        assertThat(remove(user.id()).status()).isEqualTo(204);
+        assertThat(accept(user, token).outcome()).isEqualTo("400 INVALID_LINK");
+        assertThat(remove(user.id()).outcome()).isEqualTo("404 NOT_FOUND");
         assertThat(remove(UUID.randomUUID().toString()).outcome()).isEqualTo("404 NOT_FOUND");
     }
 
     @Test
     void a_member_of_the_staff_gets_another_role_at_once() {
-        var member = anAdministrator();
+        var user = anAdministrator();
 
-        assertThat(invite(member.email(), "SUPPORT").text("status")).isEqualTo("ACTIVE");
+        assertThat(invite(user.email(), "SUPPORT").text("status")).isEqualTo("ACTIVE");
 
-        assertThat(api.get("/api/users/me", member.bearer()).text("role")).isEqualTo("SUPPORT");
+        assertThat(api.get("/api/users/me", user.bearer()).text("role")).isEqualTo("SUPPORT");
     }
 
     @ParameterizedTest
@@ -256,24 +256,24 @@ class StaffIT {
 
     @Test
     void only_administrators_see_and_change_the_staff() {
-        var member = api.aMember();
-        var invitation = Map.of("email", member.email(), "role", "ADMIN");
+        var user = api.aUser();
+        var invitation = Map.of("email", user.email(), "role", "ADMIN");
 
-        assertThat(api.get("/api/staff", member.bearer()).outcome()).isEqualTo("403 FORBIDDEN");
-        assertThat(api.post("/api/staff", invitation, member.bearer()).outcome())
+        assertThat(api.get("/api/staff", user.bearer()).outcome()).isEqualTo("403 FORBIDDEN");
+        assertThat(api.post("/api/staff", invitation, user.bearer()).outcome())
                 .isEqualTo("403 FORBIDDEN");
-        assertThat(remove(member.id(), member.bearer()).outcome()).isEqualTo("403 FORBIDDEN");
+        assertThat(remove(user.id(), user.bearer()).outcome()).isEqualTo("403 FORBIDDEN");
     }
 
     /// An administrator, with an access token that has the role.
     private Api.Account anAdministrator() {
-        var member = api.aMember();
-        invite(member.email(), "ADMIN");
-        accept(member, events.tokens(member.id()).getLast());
-        var tokens = api.login(member.email(), PASSWORD);
+        var user = api.aUser();
+        invite(user.email(), "ADMIN");
+        accept(user, events.tokens(user.id()).getLast());
+        var tokens = api.login(user.email(), PASSWORD);
         return new Api.Account(
-                member.id(),
-                member.email(),
+                user.id(),
+                user.email(),
                 tokens.text("accessToken"),
                 tokens.text("refreshToken"));
     }
@@ -282,8 +282,8 @@ class StaffIT {
         return api.post("/api/staff", Map.of("email", email, "role", role), admin);
     }
 
-    private Api.Answer accept(Api.Account member, String token) {
-        return api.post("/api/staff/acceptances", Map.of("token", token), member.bearer());
+    private Api.Answer accept(Api.Account user, String token) {
+        return api.post("/api/staff/acceptances", Map.of("token", token), user.bearer());
     }
 
     private Api.Answer remove(String id) {
@@ -304,8 +304,8 @@ class StaffIT {
                 .orElseThrow();
     }
 
-    private List<String> rolesAfterRefresh(Api.Account member) throws ParseException {
-        return roles(api.refresh(member.refreshToken()).text("accessToken"));
+    private List<String> rolesAfterRefresh(Api.Account user) throws ParseException {
+        return roles(api.refresh(user.refreshToken()).text("accessToken"));
     }
 
     private static List<String> roles(String token) throws ParseException {

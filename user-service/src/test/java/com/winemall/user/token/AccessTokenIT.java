@@ -45,11 +45,11 @@ class AccessTokenIT {
     }
 
     @Test
-    void a_token_contains_the_member_and_matches_the_published_key()
+    void a_token_contains_the_user_and_matches_the_published_key()
             throws ParseException, JOSEException {
-        var member = api.aMember();
+        var user = api.aUser();
 
-        var token = SignedJWT.parse(member.accessToken());
+        var token = SignedJWT.parse(user.accessToken());
 
         assertThat(token.getHeader().getAlgorithm()).isEqualTo(JWSAlgorithm.ES256);
         var key = publishedKeys().getKeyByKeyId(token.getHeader().getKeyID()).toECKey();
@@ -70,7 +70,7 @@ class AccessTokenIT {
                         "iat",
                         "exp");
         assertThat(token.getJWTClaimsSet().getIssuer()).isEqualTo("winemall");
-        assertThat(token.getJWTClaimsSet().getSubject()).isEqualTo(member.id());
+        assertThat(token.getJWTClaimsSet().getSubject()).isEqualTo(user.id());
         assertThat(token.getJWTClaimsSet().getStringClaim("name")).isEqualTo("Anna");
         assertThat(token.getJWTClaimsSet().getStringListClaim("roles")).containsExactly("CUSTOMER");
         assertThat(token.getJWTClaimsSet().getIssueTime().toInstant()).isEqualTo(clock.instant());
@@ -103,34 +103,34 @@ class AccessTokenIT {
 
     @Test
     void a_token_expires_after_its_lifetime_and_the_clock_skew() {
-        var member = api.aMember();
+        var user = api.aUser();
         clock.advance(Duration.ofMinutes(15).plusSeconds(9));
-        assertThat(api.get("/api/users/me", member.bearer()).status()).isEqualTo(200);
+        assertThat(api.get("/api/users/me", user.bearer()).status()).isEqualTo(200);
 
         clock.advance(Duration.ofSeconds(2));
 
-        assertThat(api.get("/api/users/me", member.bearer()).outcome())
+        assertThat(api.get("/api/users/me", user.bearer()).outcome())
                 .isEqualTo("401 UNAUTHENTICATED");
     }
 
     @Test
     void tokens_of_other_issuers_are_refused() throws JOSEException {
-        var member = new CustomerId(UUID.fromString(api.aMember().id()));
+        var user = new CustomerId(UUID.fromString(api.aUser().id()));
         var ours = keys.read().getFirst();
         var now = clock.instant();
 
         var symmetric =
                 new SignedJWT(
                         new JWSHeader.Builder(JWSAlgorithm.HS256).keyID(ours.kid()).build(),
-                        claims("winemall", member, now));
+                        claims("winemall", user, now));
         symmetric.sign(new MACSigner(ours.publicKey().getEncoded()));
-        var otherIssuer = signed(ours, claims("another-issuer", member, now));
+        var otherIssuer = signed(ours, claims("another-issuer", user, now));
         var otherAlgorithm =
                 new SignedJWT(
                         new JWSHeader.Builder(JWSAlgorithm.ES512).keyID(ours.kid()).build(),
-                        claims("winemall", member, now));
+                        claims("winemall", user, now));
         otherAlgorithm.sign(new ECDSASigner(new ECKeyGenerator(Curve.P_521).generate()));
-        var whole = signed(ours, claims("winemall", member, now));
+        var whole = signed(ours, claims("winemall", user, now));
 
         var tampered = new StringBuilder(whole);
         int middle = whole.indexOf('.') + 20;
@@ -138,10 +138,10 @@ class AccessTokenIT {
 
         assertThat(
                         List.of(
-                                TestTokens.unsigned(member),
-                                TestTokens.foreign(member),
-                                TestTokens.expired(member),
-                                TestTokens.admin(member),
+                                TestTokens.unsigned(user),
+                                TestTokens.foreign(user),
+                                TestTokens.expired(user),
+                                TestTokens.admin(user),
                                 symmetric.serialize(),
                                 otherIssuer,
                                 otherAlgorithm.serialize(),

@@ -51,7 +51,7 @@ class AuditorIT {
         assertThat(claims.getExpirationTime())
                 .isEqualTo(Date.from(clock.instant().plus(Duration.ofMinutes(10))));
         assertThat(api.get("/audit/checks", bearer(token)).status()).isEqualTo(200);
-        assertThat(api.post("/local/members", Map.of("count", 1), bearer(token)).outcome())
+        assertThat(api.post("/local/users", Map.of("count", 1), bearer(token)).outcome())
                 .isEqualTo("403 FORBIDDEN");
     }
 
@@ -69,7 +69,7 @@ class AuditorIT {
 
     @Test
     void customers_do_not_read_audits() {
-        assertThat(api.get("/audit/checks", api.aMember().bearer()).outcome())
+        assertThat(api.get("/audit/checks", api.aUser().bearer()).outcome())
                 .isEqualTo("403 FORBIDDEN");
     }
 

@@ -8,7 +8,7 @@ import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// An event about a member's coupon claim, published by coupon-service.
+/// An event about a user's coupon claim, published by coupon-service.
 public sealed interface CouponEvent extends Message {
 
     CampaignId campaignId();
@@ -23,7 +23,7 @@ public sealed interface CouponEvent extends Message {
         return customerId().toString();
     }
 
-    /// A member received a coupon, at once or after waiting on the waitlist.
+    /// A user received a coupon, at once or after waiting on the waitlist.
     @WireName("CouponAssigned")
     record CouponAssigned(
             CampaignId campaignId,
@@ -36,10 +36,10 @@ public sealed interface CouponEvent extends Message {
             Instant at)
             implements CouponEvent {}
 
-    /// A member is on the waitlist for a coupon.
+    /// A user is on the waitlist for a coupon.
     ///
     /// @param position the 1-based waitlist position
-    /// @param campaignName the campaign name; present only when the member has just joined, not
+    /// @param campaignName the campaign name; present only when the user has just joined, not
     ///   when the waitlist has moved
     @WireName("CouponQueued")
     record CouponWaitlisted(
@@ -51,9 +51,9 @@ public sealed interface CouponEvent extends Message {
             Instant at)
             implements CouponEvent {}
 
-    /// A member has left the waitlist without a coupon.
+    /// A user has left the waitlist without a coupon.
     ///
-    /// @param closed whether the campaign ended; otherwise the member left
+    /// @param closed whether the campaign ended; otherwise the user left
     @WireName("CouponQueueLeft")
     record CouponWaitlistLeft(
             CampaignId campaignId,

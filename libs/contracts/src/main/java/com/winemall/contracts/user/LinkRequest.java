@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A request for an email with a link. Its token grants access to the member's account, so it is
+/// A request for an email with a link. Its token grants access to the user's account, so it is
 /// encrypted as a JWE, and has a topic that only notification-service may read.
 public sealed interface LinkRequest extends Message {
 
     CustomerId customerId();
 
-    /// The member's version, which a request does not change.
+    /// The user's version, which a request does not change.
     long version();
 
     @Override
@@ -22,7 +22,7 @@ public sealed interface LinkRequest extends Message {
         return customerId().toString();
     }
 
-    /// A member has to confirm an email address: the one they signed up with, or a new one.
+    /// A user has to confirm an email address: the one they signed up with, or a new one.
     ///
     /// @param email the address to which the link is sent
     /// @param previousEmail the old address, which is notified that it will be replaced
@@ -38,7 +38,7 @@ public sealed interface LinkRequest extends Message {
             Instant at)
             implements LinkRequest {}
 
-    /// A member requested a password reset.
+    /// A user requested a password reset.
     ///
     /// @param token the encrypted token for the link `/reset?token=`
     @WireName("PasswordResetRequested")
@@ -80,7 +80,7 @@ public sealed interface LinkRequest extends Message {
             Instant at)
             implements LinkRequest {}
 
-    /// A member is invited to join the shop's staff.
+    /// A user is invited to join the shop's staff.
     ///
     /// @param token the encrypted token for the link `/staff-invitation?token=`
     @WireName("StaffInvited")
@@ -93,7 +93,7 @@ public sealed interface LinkRequest extends Message {
             Instant at)
             implements LinkRequest {}
 
-    /// A passkey was added to a member's account. The email links to the page that resets the
+    /// A passkey was added to a user's account. The email links to the page that resets the
     /// password, and needs no token.
     @WireName("PasskeyAdded")
     record PasskeyAdded(CustomerId customerId, long version, Instant at) implements LinkRequest {}
@@ -103,11 +103,11 @@ public sealed interface LinkRequest extends Message {
     ///
     /// @param customerId the administrator who has made the change, or whose account has caused it
     /// @param name the name of that administrator
-    /// @param subjects the names of the keys, or the address of the member, that the change is
+    /// @param subjects the names of the keys, or the address of the user, that the change is
     ///   about
-    /// @param roles the roles granted to the API key or member
-    /// @param formerAdministrator the member whom the change is about, if that member was an
-    ///   administrator before it. That member is notified as well.
+    /// @param roles the roles granted to the API key or user
+    /// @param formerAdministrator the user whom the change is about, if that user was an
+    ///   administrator before it. That user is notified as well.
     @WireName("SecurityChangeMade")
     record SecurityChangeMade(
             CustomerId customerId,

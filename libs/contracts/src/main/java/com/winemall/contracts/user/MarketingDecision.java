@@ -2,7 +2,7 @@ package com.winemall.contracts.user;
 
 import java.time.Instant;
 
-/// A member's latest email marketing consent decision.
+/// A user's latest email marketing consent decision.
 ///
 /// @param agreed false if the consent was withdrawn
 /// @param imported true if the decision comes from the merchant's file; no email confirms it

@@ -7,12 +7,12 @@ import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A member event, published by user-service.
+/// A user event, published by user-service.
 public sealed interface UserEvent extends Message {
 
     CustomerId customerId();
 
-    /// The member's version after this event. Consumers ignore events that are not newer.
+    /// The user's version after this event. Consumers ignore events that are not newer.
     long version();
 
     @Override
@@ -20,9 +20,9 @@ public sealed interface UserEvent extends Message {
         return customerId().toString();
     }
 
-    /// A member registered.
+    /// A user registered.
     ///
-    /// @param locale the language of the member's emails, such as `ko` or `en`
+    /// @param locale the language of the user's emails, such as `ko` or `en`
     @WireName("CustomerRegistered")
     record CustomerRegistered(
             CustomerId customerId,
@@ -31,10 +31,10 @@ public sealed interface UserEvent extends Message {
             String name,
             String locale,
             Instant at,
-            Membership membership)
+            AccountState accountState)
             implements UserEvent {}
 
-    /// A member's address, name, language or membership has changed.
+    /// A user's address, name, language or account state has changed.
     ///
     /// @param byStaff true if a staff member or an API key made the change; otherwise absent
     @WireName("CustomerChanged")
@@ -45,7 +45,7 @@ public sealed interface UserEvent extends Message {
             String name,
             String locale,
             Instant at,
-            Membership membership,
+            AccountState accountState,
             @Nullable Boolean byStaff)
             implements UserEvent {
 
@@ -57,17 +57,17 @@ public sealed interface UserEvent extends Message {
                 String name,
                 String locale,
                 Instant at,
-                Membership membership) {
-            this(customerId, version, email, name, locale, at, membership, null);
+                AccountState accountState) {
+            this(customerId, version, email, name, locale, at, accountState, null);
         }
     }
 
-    /// A member became a VIP by a paid order of 100 bottles or more.
+    /// A user became a VIP by a paid order of 100 bottles or more.
     @WireName("CustomerBecameVip")
     record CustomerBecameVip(CustomerId customerId, long version, OrderId orderId, Instant at)
             implements UserEvent {}
 
-    /// A member's account was deleted. Delete their personal data.
+    /// A user's account was deleted. Delete their personal data.
     ///
     /// @param contact the contact details, which may be kept only while the shop owes the customer
     ///   money or wine; absent if a repair republishes the event after the account is gone

@@ -81,7 +81,7 @@ public class OpenApiAutoConfiguration {
             ## Conventions
 
             Amounts are integers in minor units of the shop's currency. Each operation lists its \
-            roles, and the caller needs one of them. Every member has the role `CUSTOMER`, and no \
+            roles, and the caller needs one of them. Every user has the role `CUSTOMER`, and no \
             API key has it. `docs/http-api.md` covers pagination, rate limits and idempotency.
 
             Errors are RFC 9457 problem details. Besides its own problem codes, every operation \

@@ -22,7 +22,7 @@ import org.springframework.security.oauth2.server.resource.authentication.JwtAut
 /// The authenticated principal, read from the JWT access token. Controller methods can declare it
 /// as a parameter.
 ///
-/// @param id the member ID, or the ID of an integration's API key
+/// @param id the user ID, or the ID of an integration's API key
 /// @param name the name recorded with an operator's actions
 /// @param adult whether a provider has verified the caller's age
 /// @param period the period in which a sale or campaign must open for this account to take part
@@ -42,7 +42,7 @@ public record Caller(
         @Nullable String mailbox,
         Set<CustomerGroupId> groups) {
 
-    /// The claim with the IDs of the member's groups. It is absent if there are none.
+    /// The claim with the IDs of the user's groups. It is absent if there are none.
     public static final String GROUPS_CLAIM = "groups";
 
     public Caller {
@@ -125,7 +125,7 @@ public record Caller(
                 new CustomerId(UUID.fromString(subject)),
                 name == null ? subject : name,
                 rolesOf(token),
-                // Only the tokens of members who have yet to confirm have this claim.
+                // Only the tokens of users who have yet to confirm have this claim.
                 !Boolean.FALSE.equals(token.getClaimAsBoolean("email_verified")),
                 Boolean.TRUE.equals(token.getClaimAsBoolean("adult")),
                 gradeOf(token),

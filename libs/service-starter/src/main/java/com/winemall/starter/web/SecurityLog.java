@@ -23,9 +23,9 @@ public final class SecurityLog {
 
     private SecurityLog() {}
 
-    /// Starts a log entry about a member.
-    public static LoggingEventBuilder about(CustomerId member) {
-        var line = log.atInfo().addKeyValue("customerId", member);
+    /// Starts a log entry about a user.
+    public static LoggingEventBuilder about(CustomerId user) {
+        var line = log.atInfo().addKeyValue("customerId", user);
         return RequestContextHolder.getRequestAttributes()
                         instanceof ServletRequestAttributes current
                 ? line.addKeyValue("clientIp", current.getRequest().getRemoteAddr())

@@ -82,11 +82,11 @@ class TimelineController {
         return Timeline.of(queries.find(orderId).orElseThrow().saga(), log, texts);
     }
 
-    /// The member's own language, else the language of the browser, else that of the shop.
+    /// The user's own language, else the language of the browser, else that of the shop.
     private static Language languageOfReader(
             Jwt token, HttpServletRequest request, ShopSettings shop) {
-        var ofMember = token.getClaimAsString("locale");
-        var wanted = ofMember == null ? request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) : ofMember;
+        var ofUser = token.getClaimAsString("locale");
+        var wanted = ofUser == null ? request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) : ofUser;
         return Languages.preferred(wanted, shop.offeredLanguages()).orElseGet(shop::language);
     }
 }

@@ -673,8 +673,8 @@ class TimelineIT {
         ", la, 주문이 접수되었습니다.",
         ", , 주문이 접수되었습니다."
     })
-    void the_language_is_the_members_or_the_browsers_or_the_shops(
-            @Nullable String ofMember, @Nullable String ofBrowser, String sentence) {
+    void the_language_is_the_users_or_the_browsers_or_the_shops(
+            @Nullable String ofUser, @Nullable String ofBrowser, String sentence) {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
         var request =
                 http.get()
@@ -683,7 +683,7 @@ class TimelineIT {
                                 "Authorization",
                                 "Bearer "
                                         + TestTokens.customerWithLocale(
-                                                order.customerId(), ofMember));
+                                                order.customerId(), ofUser));
         if (ofBrowser != null) {
             request.header("Accept-Language", ofBrowser);
         }

@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.customer;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -23,15 +23,15 @@ class CustomerController {
 
     private final RecipientRepository recipients;
     private final ParticipationRepository participations;
-    private final MemberClient members;
+    private final UserClient users;
 
     CustomerController(
             RecipientRepository recipients,
             ParticipationRepository participations,
-            MemberClient members) {
+            UserClient users) {
         this.recipients = recipients;
         this.participations = participations;
-        this.members = members;
+        this.users = users;
     }
 
     /// Searches deliveries because accounts have no phone number. user-service handles searches by
@@ -48,17 +48,17 @@ class CustomerController {
     List<FoundCustomer> find(@Valid CustomerSearch words, HttpServletRequest request) {
         var found = recipients.matching(words.q());
         var accounts =
-                members.byId(
+                users.byId(
                         found.stream().map(RecipientRepository.Recipient::customerId).toList(),
                         request.getHeader(HttpHeaders.AUTHORIZATION));
         return found.stream()
                 .flatMap(it ->
                         Stream.ofNullable(accounts.get(it.customerId()))
-                                .map(member ->
+                                .map(user ->
                                         new FoundCustomer(
-                                                member.id(),
-                                                member.name(),
-                                                member.email(),
+                                                user.id(),
+                                                user.name(),
+                                                user.email(),
                                                 it.name(),
                                                 it.phone())))
                 .toList();

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.BuyerRepository.Buyer;
 import com.winemall.order.orders.BuyerRepository.Ranking;
-import com.winemall.order.shop.MemberDirectoryClient;
+import com.winemall.order.shop.UserDirectoryClient;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -29,10 +29,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/customers")
 class CustomerDirectoryController {
 
-    private final MemberDirectoryClient directory;
+    private final UserDirectoryClient directory;
     private final BuyerRepository buyers;
 
-    CustomerDirectoryController(MemberDirectoryClient directory, BuyerRepository buyers) {
+    CustomerDirectoryController(UserDirectoryClient directory, BuyerRepository buyers) {
         this.directory = directory;
         this.buyers = buyers;
     }
@@ -107,7 +107,7 @@ class CustomerDirectoryController {
     ///
     /// @param account the customer's account
     /// @param spending the customer's purchase totals
-    record ListedCustomer(MemberDirectoryClient.Account account, Spending spending) {}
+    record ListedCustomer(UserDirectoryClient.Account account, Spending spending) {}
 
     /// A customer's purchase totals.
     ///

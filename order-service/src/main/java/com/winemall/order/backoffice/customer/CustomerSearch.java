@@ -4,10 +4,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.orders.BuyerRepository.Buyer;
 import com.winemall.order.orders.BuyerRepository.Ranking;
-import com.winemall.order.shop.MemberDirectoryClient;
-import com.winemall.order.shop.MemberDirectoryClient.Account;
-import com.winemall.order.shop.MemberDirectoryClient.Matches;
-import com.winemall.starter.clients.api.DirectoryApi.MemberFilter;
+import com.winemall.order.shop.UserDirectoryClient;
+import com.winemall.order.shop.UserDirectoryClient.Account;
+import com.winemall.order.shop.UserDirectoryClient.Matches;
+import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.web.Paging;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param authorization the header of the operator's own request
 record CustomerSearch(
-        MemberDirectoryClient directory,
+        UserDirectoryClient directory,
         BuyerRepository buyers,
         @Nullable UUID group,
         @Nullable Only only,
@@ -103,7 +103,7 @@ record CustomerSearch(
 
     private Matches matching(boolean byName, @Nullable Integer limit) {
         return directory.matching(
-                new MemberFilter(group, only, byName, limit, paging.countLimit()), authorization);
+                new UserFilter(group, only, byName, limit, paging.countLimit()), authorization);
     }
 
     private int end() {

@@ -2,8 +2,8 @@ package com.winemall.order.backoffice.workbooks;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.shop.MemberClient;
-import com.winemall.order.shop.MemberClient.Member;
+import com.winemall.order.shop.UserClient;
+import com.winemall.order.shop.UserClient.User;
 import com.winemall.order.shop.SkuClient;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,17 +15,17 @@ import org.jspecify.annotations.Nullable;
 /// services store them.
 public final class LookupCache {
 
-    private final MemberClient members;
+    private final UserClient users;
     private final SkuClient skus;
     private final String authorization;
     private final boolean maySeeBuyers;
 
-    private final Map<CustomerId, Optional<Member>> buyers = new HashMap<>();
+    private final Map<CustomerId, Optional<User>> buyers = new HashMap<>();
     private final Map<ProductId, Optional<String>> numbers = new HashMap<>();
 
-    /// @param maySeeBuyers false for cellar staff, whom user-service tells nothing about members
-    LookupCache(MemberClient members, SkuClient skus, String authorization, boolean maySeeBuyers) {
-        this.members = members;
+    /// @param maySeeBuyers false for cellar staff, whom user-service tells nothing about users
+    LookupCache(UserClient users, SkuClient skus, String authorization, boolean maySeeBuyers) {
+        this.users = users;
         this.skus = skus;
         this.authorization = authorization;
         this.maySeeBuyers = maySeeBuyers;
@@ -34,7 +34,7 @@ public final class LookupCache {
     /// @throws ProblemException `SERVICE_UNAVAILABLE` if user-service does not answer
     public void lookUpBuyers(Stream<CustomerId> ids) {
         var missing = ids.filter(it -> maySeeBuyers && !buyers.containsKey(it)).distinct().toList();
-        var found = members.withIds(missing, authorization);
+        var found = users.withIds(missing, authorization);
         missing.forEach(it -> buyers.put(it, Optional.empty()));
         found.forEach(it -> buyers.put(it.id(), Optional.of(it)));
     }
@@ -48,12 +48,12 @@ public final class LookupCache {
 
     /// Returns null for a former customer, and if the caller may not see buyers.
     public @Nullable String name(CustomerId id) {
-        return buyers.getOrDefault(id, Optional.empty()).map(Member::name).orElse(null);
+        return buyers.getOrDefault(id, Optional.empty()).map(User::name).orElse(null);
     }
 
     /// Returns null where [#name] does.
     public @Nullable String email(CustomerId id) {
-        return buyers.getOrDefault(id, Optional.empty()).map(Member::email).orElse(null);
+        return buyers.getOrDefault(id, Optional.empty()).map(User::email).orElse(null);
     }
 
     public @Nullable String sku(ProductId id) {

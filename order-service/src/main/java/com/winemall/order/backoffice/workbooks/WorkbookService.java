@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.workbooks;
 
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.order.shop.SkuClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.XlsxWriter;
@@ -16,12 +16,12 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @Component
 public class WorkbookService {
 
-    private final MemberClient members;
+    private final UserClient users;
     private final SkuClient skus;
     private final CurrentSettings settings;
 
-    WorkbookService(MemberClient members, SkuClient skus, CurrentSettings settings) {
-        this.members = members;
+    WorkbookService(UserClient users, SkuClient skus, CurrentSettings settings) {
+        this.users = users;
         this.skus = skus;
         this.settings = settings;
     }
@@ -45,7 +45,7 @@ public class WorkbookService {
     /// Returns the lookups of one request, which use the caller's own token.
     public LookupCache names(Caller caller, HttpServletRequest request) {
         return new LookupCache(
-                members,
+                users,
                 skus,
                 request.getHeader(HttpHeaders.AUTHORIZATION),
                 caller.maySeeBuyersAndPayments());

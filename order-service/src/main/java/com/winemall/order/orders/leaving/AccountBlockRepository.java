@@ -24,7 +24,7 @@ class AccountBlockRepository {
     }
 
     private static boolean isBlocked(CustomerChanged change) {
-        return Boolean.TRUE.equals(change.membership().blocked());
+        return Boolean.TRUE.equals(change.accountState().blocked());
     }
 
     private void begin(CustomerChanged change) {

@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.SeparationOfDuties;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -40,19 +40,19 @@ class CustomerOrderController {
 
     private final NewOrderService newOrders;
     private final OrderRepository orders;
-    private final MemberClient members;
+    private final UserClient users;
     private final SeparationOfDuties duties;
     private final AgeCheck age;
 
     CustomerOrderController(
             NewOrderService newOrders,
             OrderRepository orders,
-            MemberClient members,
+            UserClient users,
             SeparationOfDuties duties,
             AgeCheck age) {
         this.newOrders = newOrders;
         this.orders = orders;
-        this.members = members;
+        this.users = users;
         this.duties = duties;
         this.age = age;
     }
@@ -130,18 +130,18 @@ class CustomerOrderController {
     /// Checks that the customer may order. Staff cannot vouch for the age of a customer on the
     /// phone; only the agency's age check counts.
     private void requireMayOrder(CustomerId customer, String authorization) {
-        var member =
-                members.withIds(List.of(customer), authorization).stream()
+        var user =
+                users.withIds(List.of(customer), authorization).stream()
                         .findAny()
                         .orElseThrow(() ->
                                 new ProblemException(
                                         OrderProblem.CUSTOMER_NOT_FOUND,
                                         "There is no customer " + customer));
-        if (!member.emailConfirmed()) {
+        if (!user.emailConfirmed()) {
             throw new ProblemException(
                     CommonProblem.EMAIL_NOT_CONFIRMED,
                     "The payment link is sent by email, so the customer must confirm the address first");
         }
-        age.requireForOrdering(member.adult(), "The customer has to pass the age check first");
+        age.requireForOrdering(user.adult(), "The customer has to pass the age check first");
     }
 }

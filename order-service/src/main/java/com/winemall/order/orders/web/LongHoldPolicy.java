@@ -1,7 +1,7 @@
 package com.winemall.order.orders.web;
 
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import org.springframework.stereotype.Component;
@@ -12,10 +12,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class LongHoldPolicy {
 
-    private final MemberClient members;
+    private final UserClient users;
 
-    LongHoldPolicy(MemberClient members) {
-        this.members = members;
+    LongHoldPolicy(UserClient users) {
+        this.users = users;
     }
 
     /// Checks a request that would move the deadline to pay. Call it before the transaction,
@@ -30,8 +30,8 @@ public class LongHoldPolicy {
         }
         if (order.customerId().equals(caller.id())) {
             caller.requireConfirmedEmail();
-        } else if (members.withId(order.customerId(), Caller.currentAuthorization())
-                .filter(MemberClient.Member::emailConfirmed)
+        } else if (users.withId(order.customerId(), Caller.currentAuthorization())
+                .filter(UserClient.User::emailConfirmed)
                 .isEmpty()) {
             throw new ProblemException(
                     OrderProblem.CUSTOMER_NOT_CONFIRMED,

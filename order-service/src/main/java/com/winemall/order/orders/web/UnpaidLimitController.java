@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.OrderLimitPolicy;
 import com.winemall.order.orders.RaisedLimitRepository;
 import com.winemall.order.orders.RaisedLimitRepository.RaisedLimit;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -42,17 +42,17 @@ class UnpaidLimitController {
 
     private final RaisedLimitRepository raised;
     private final OrderLimitPolicy limits;
-    private final MemberClient members;
+    private final UserClient users;
     private final Clock clock;
 
     UnpaidLimitController(
             RaisedLimitRepository raised,
             OrderLimitPolicy limits,
-            MemberClient members,
+            UserClient users,
             Clock clock) {
         this.raised = raised;
         this.limits = limits;
-        this.members = members;
+        this.users = users;
         this.clock = clock;
     }
 
@@ -89,7 +89,7 @@ class UnpaidLimitController {
                     "bottlesMax",
                     "must be more than the shop's limit of " + limits.unpaidBottlesMax());
         }
-        if (members.withIds(List.of(customer), request.getHeader(HttpHeaders.AUTHORIZATION))
+        if (users.withIds(List.of(customer), request.getHeader(HttpHeaders.AUTHORIZATION))
                 .isEmpty()) {
             throw new ProblemException(
                     OrderProblem.CUSTOMER_NOT_FOUND, "There is no customer " + customer);

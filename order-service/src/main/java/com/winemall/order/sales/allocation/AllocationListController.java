@@ -6,7 +6,7 @@ import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.allocation.Share;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.web.SaleFinder;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
@@ -41,12 +41,12 @@ class AllocationListController {
 
     private final SaleRepository sales;
     private final SaleFinder known;
-    private final MemberClient members;
+    private final UserClient users;
 
-    AllocationListController(SaleRepository sales, SaleFinder known, MemberClient members) {
+    AllocationListController(SaleRepository sales, SaleFinder known, UserClient users) {
         this.sales = sales;
         this.known = known;
-        this.members = members;
+        this.users = users;
     }
 
     /// Returns each customer's share and orders, in list order.
@@ -79,15 +79,15 @@ class AllocationListController {
                         .map(Share::customerId)
                         .distinct()
                         .toList();
-        var people = members.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
+        var people = users.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
         return customers.stream()
                 .map(customer -> {
-                    var member = people.get(customer);
+                    var user = people.get(customer);
                     var items = lists.stream().map(it -> ShareView.of(customer, it)).toList();
                     return new ListedShare(
                             customer,
-                            member == null ? null : member.email(),
-                            member == null ? null : member.name(),
+                            user == null ? null : user.email(),
+                            user == null ? null : user.name(),
                             items.get(shown),
                             items);
                 })

@@ -3,7 +3,7 @@ package com.winemall.order.sales.allocation;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.core.rules.NewAllocationList;
 import com.winemall.order.sales.core.sale.SalePlan;
-import com.winemall.order.shop.MemberClient.Member;
+import com.winemall.order.shop.UserClient.User;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.util.ArrayList;
@@ -31,8 +31,8 @@ record CheckedList(List<CheckedRow> rows) {
 
     private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,64}@[!-~]{1,189}");
 
-    /// @param lookUp the member lookup by email address
-    static CheckedList of(List<ListFile.Row> rows, Function<Set<String>, List<Member>> lookUp) {
+    /// @param lookUp the user lookup by email address
+    static CheckedList of(List<ListFile.Row> rows, Function<Set<String>, List<User>> lookUp) {
         if (rows.size() > ROWS_MAX) {
             throw ProblemException.invalid("body", "must have at most " + ROWS_MAX + " rows");
         }
@@ -41,22 +41,22 @@ record CheckedList(List<CheckedRow> rows) {
                         .map(ListFile.Row::email)
                         .filter(ADDRESS.asMatchPredicate())
                         .collect(Collectors.toSet());
-        Map<String, Member> members = new HashMap<>();
-        lookUp.apply(addresses).forEach(member -> members.put(key(member.email()), member));
+        Map<String, User> users = new HashMap<>();
+        lookUp.apply(addresses).forEach(user -> users.put(key(user.email()), user));
 
         Set<String> seen = new HashSet<>();
         List<CheckedRow> checked = new ArrayList<>();
         for (var row : rows) {
-            var member = members.get(key(row.email()));
+            var user = users.get(key(row.email()));
             checked.add(
                     new CheckedRow(
                             row.number(),
                             row.email(),
                             row.quantities().isEmpty() ? null : row.quantities().getFirst(),
                             row.quantities().isEmpty() ? null : row.quantities(),
-                            member == null ? null : member.id(),
-                            member == null ? null : member.name(),
-                            fault(row, member, seen.add(key(row.email())))));
+                            user == null ? null : user.id(),
+                            user == null ? null : user.name(),
+                            fault(row, user, seen.add(key(row.email())))));
         }
         return new CheckedList(checked);
     }
@@ -65,14 +65,14 @@ record CheckedList(List<CheckedRow> rows) {
         return email.toLowerCase(Locale.ROOT);
     }
 
-    private static @Nullable Fault fault(ListFile.Row row, @Nullable Member member, boolean isNew) {
+    private static @Nullable Fault fault(ListFile.Row row, @Nullable User user, boolean isNew) {
         if (!ADDRESS.matcher(row.email()).matches()) {
             return Fault.NO_ADDRESS;
         }
-        if (member == null) {
-            return Fault.NO_MEMBER;
+        if (user == null) {
+            return Fault.NO_USER;
         }
-        if (!member.belongsToAddress()) {
+        if (!user.belongsToAddress()) {
             return Fault.NOT_CONFIRMED;
         }
         if (!isNew) {
@@ -143,8 +143,8 @@ record CheckedList(List<CheckedRow> rows) {
 
     enum Fault {
         NO_ADDRESS("email", "must be an email address"),
-        NO_MEMBER("email", "must be the address of a member"),
-        NOT_CONFIRMED("email", "must have been confirmed by the member"),
+        NO_USER("email", "must be the address of a user"),
+        NOT_CONFIRMED("email", "must have been confirmed by the user"),
         REPEATED("email", "must not be in an earlier row"),
         NO_QUANTITY("quantity", "must be one whole number from 0 to 999 for each wine");
 

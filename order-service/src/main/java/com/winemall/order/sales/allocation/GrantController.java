@@ -10,8 +10,8 @@ import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleViewAssembler;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.HolidayCache;
-import com.winemall.order.shop.MemberClient;
-import com.winemall.order.shop.MemberClient.Member;
+import com.winemall.order.shop.UserClient;
+import com.winemall.order.shop.UserClient.User;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
@@ -45,7 +45,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets staff give out bottles of an allocation. The member is looked up before the transaction.
+/// Lets staff give out bottles of an allocation. The user is looked up before the transaction.
 @RestController
 @RequestMapping("/api/sales/{id}/allocations")
 @Tag(name = "List")
@@ -55,7 +55,7 @@ class GrantController {
     private final SaleChangeService changes;
     private final SaleViewAssembler views;
     private final AgeCheck age;
-    private final MemberClient members;
+    private final UserClient users;
     private final IdempotencyService idempotency;
     private final HolidayCache holidays;
     private final DataLossGate dataLossGate;
@@ -65,7 +65,7 @@ class GrantController {
             SaleChangeService changes,
             SaleViewAssembler views,
             AgeCheck age,
-            MemberClient members,
+            UserClient users,
             IdempotencyService idempotency,
             HolidayCache holidays,
             DataLossGate dataLossGate) {
@@ -73,7 +73,7 @@ class GrantController {
         this.changes = changes;
         this.views = views;
         this.age = age;
-        this.members = members;
+        this.users = users;
         this.idempotency = idempotency;
         this.holidays = holidays;
         this.dataLossGate = dataLossGate;
@@ -111,24 +111,24 @@ class GrantController {
             @Valid @RequestBody NewGrant body) {
         holidays.requireOpen();
         dataLossGate.requireSelling();
-        var member =
-                members
+        var user =
+                users
                         .withEmails(
                                 List.of(body.email().strip()),
                                 request.getHeader(HttpHeaders.AUTHORIZATION))
                         .stream()
-                        .filter(Member::emailConfirmed)
+                        .filter(User::emailConfirmed)
                         .findAny()
                         .orElseThrow(() ->
                                 ProblemException.invalid(
-                                        "email", "must be the confirmed address of a member"));
-        age.requireForOrdering(member.adult(), "The customer's age has not been verified");
+                                        "email", "must be the confirmed address of a user"));
+        age.requireForOrdering(user.adult(), "The customer's age has not been verified");
         return idempotency.once(
                 caller,
                 request,
                 productId == null ? body : List.of(productId, body),
                 () -> {
-                    var draw = place(id, productId, member.id(), body.quantity(), caller);
+                    var draw = place(id, productId, user.id(), body.quantity(), caller);
                     return ResponseEntity.created(URI.create("/api/orders/" + draw.orderId()))
                             .body(ShareOrder.of(draw));
                 });

@@ -7,7 +7,7 @@ import com.winemall.order.sales.core.sale.SaleRefusal;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleViewAssembler;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoiceService;
 import com.winemall.spreadsheets.FilePreview;
@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Replaces the list of an allocation. Members are looked up before a transaction begins.
+/// Replaces the list of an allocation. Users are looked up before a transaction begins.
 @RestController
 @RequestMapping("/api/sales/{id}/allocations")
 @Tag(name = "List")
@@ -45,19 +45,19 @@ class NewListController {
     private final SaleFinder known;
     private final SaleChangeService changes;
     private final SaleViewAssembler views;
-    private final MemberClient members;
+    private final UserClient users;
     private final ColumnChoiceService choices;
 
     NewListController(
             SaleFinder known,
             SaleChangeService changes,
             SaleViewAssembler views,
-            MemberClient members,
+            UserClient users,
             ColumnChoiceService choices) {
         this.known = known;
         this.changes = changes;
         this.views = views;
-        this.members = members;
+        this.users = users;
         this.choices = choices;
     }
 
@@ -187,7 +187,7 @@ class NewListController {
     private CheckedList check(List<ListFile.Row> rows, HttpServletRequest request) {
         return CheckedList.of(
                 rows,
-                emails -> members.withEmails(emails, request.getHeader(HttpHeaders.AUTHORIZATION)));
+                emails -> users.withEmails(emails, request.getHeader(HttpHeaders.AUTHORIZATION)));
     }
 
     private AllocationView set(Offer offer, CheckedList checked, Caller caller) {

@@ -4,7 +4,7 @@ import com.winemall.order.orders.BuyerRepository;
 import com.winemall.order.sales.SaleRepository;
 import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.SaleFinder;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -36,19 +36,19 @@ class SuggestionController {
     private final SaleRepository sales;
     private final SaleFinder known;
     private final BuyerRepository buyers;
-    private final MemberClient members;
+    private final UserClient users;
     private final Clock clock;
 
     SuggestionController(
             SaleRepository sales,
             SaleFinder known,
             BuyerRepository buyers,
-            MemberClient members,
+            UserClient users,
             Clock clock) {
         this.sales = sales;
         this.known = known;
         this.buyers = buyers;
-        this.members = members;
+        this.users = users;
         this.clock = clock;
     }
 
@@ -85,10 +85,10 @@ class SuggestionController {
         var since = clock.instant().atOffset(ZoneOffset.UTC).minusMonths(months).toInstant();
         var all = buyers.bySpending(since, CheckedList.ROWS_MAX);
         var people =
-                members.byId(
+                users.byId(
                         all.stream().map(BuyerRepository.Buyer::customerId).toList(),
                         request.getHeader(HttpHeaders.AUTHORIZATION));
-        people.values().removeIf(member -> !member.emailConfirmed());
+        people.values().removeIf(user -> !user.emailConfirmed());
         var confirmed = all.stream().filter(it -> people.containsKey(it.customerId())).toList();
 
         var columns =
@@ -99,11 +99,11 @@ class SuggestionController {
             if (Collections.max(shares) == 0) {
                 break;
             }
-            var member = Objects.requireNonNull(people.get(buyer.customerId()));
+            var user = Objects.requireNonNull(people.get(buyer.customerId()));
             rows.add(
                     new SuggestedShare(
-                            member.email(),
-                            member.name(),
+                            user.email(),
+                            user.name(),
                             shares.get(shown),
                             shares,
                             buyer.spent()));

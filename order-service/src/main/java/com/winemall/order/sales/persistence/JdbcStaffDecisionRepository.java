@@ -21,13 +21,13 @@ class JdbcStaffDecisionRepository implements StaffDecisionRepository {
     }
 
     @Override
-    public boolean add(UUID id, SaleId offer, CustomerId member) {
+    public boolean add(UUID id, SaleId offer, CustomerId user) {
         return jdbc.sql(
                         """
                         with entrant as (%s),
                         added as (
-                            insert into sale_decision (id, offer_id, member_id)
-                            select :id, :offer, :member
+                            insert into sale_decision (id, offer_id, user_id)
+                            select :id, :offer, :user
                             where not exists (select from entrant)
                               and (exists (select from lot where pool_id = :offer)
                                    or exists (select from place where pool_id = :offer)))
@@ -36,7 +36,7 @@ class JdbcStaffDecisionRepository implements StaffDecisionRepository {
                                 .formatted(entriesIn(":offer")))
                 .param("id", id)
                 .param("offer", offer.value())
-                .param("member", member.value())
+                .param("user", user.value())
                 .query(Boolean.class)
                 .single();
     }
@@ -47,10 +47,10 @@ class JdbcStaffDecisionRepository implements StaffDecisionRepository {
     }
 
     @Override
-    public boolean hasDecided(SaleId release, CustomerId member) {
+    public boolean hasDecided(SaleId release, CustomerId user) {
         return jdbc.sql(
-                        "select exists (select from sale_decision where offer_id = ? and member_id = ?)")
-                .params(release.value(), member.value())
+                        "select exists (select from sale_decision where offer_id = ? and user_id = ?)")
+                .params(release.value(), user.value())
                 .query(Boolean.class)
                 .single();
     }
@@ -76,25 +76,25 @@ class JdbcStaffDecisionRepository implements StaffDecisionRepository {
                         from (select distinct offer_id from sale where status <> 'CLOSED') as running
                         where exists (%s)
                            or exists (select from sale_order
-                                      where offer_id = running.offer_id and customer_id = :member and not is_ended and not has_left)
+                                      where offer_id = running.offer_id and customer_id = :user and not is_ended and not has_left)
                         order by running.offer_id
                         """
                                 .formatted(entriesIn("running.offer_id")))
-                .param("member", customer.value())
+                .param("user", customer.value())
                 .query((row, _) -> new SaleId(row.getObject(1, UUID.class)))
                 .list();
     }
 
-    /// Returns a query that has a row if `:member` is an entrant of the offer.
+    /// Returns a query that has a row if `:user` is an entrant of the offer.
     ///
     /// @param offer an SQL expression for the offer ID
     private static String entriesIn(String offer) {
         return """
-        select from ballot_entry where offer_id = %1$s and customer_id = :member and not withdrawn
+        select from ballot_entry where offer_id = %1$s and customer_id = :user and not withdrawn
         union all
-        select from lot where pool_id = %1$s and person = :member and state = 'UNDRAWN'
+        select from lot where pool_id = %1$s and person = :user and state = 'UNDRAWN'
         union all
-        select from place where pool_id = %1$s and person = :member and state in ('WAITING', 'ADMITTED')
+        select from place where pool_id = %1$s and person = :user and state in ('WAITING', 'ADMITTED')
         """
                 .formatted(offer);
     }

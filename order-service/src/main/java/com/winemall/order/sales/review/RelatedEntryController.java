@@ -3,7 +3,7 @@ package com.winemall.order.sales.review;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.web.SaleFinder;
 import com.winemall.order.sales.web.SaleProblem;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
@@ -26,12 +26,12 @@ class RelatedEntryController {
 
     private final RelatedEntryRepository related;
     private final SaleFinder known;
-    private final MemberClient members;
+    private final UserClient users;
 
-    RelatedEntryController(RelatedEntryRepository related, SaleFinder known, MemberClient members) {
+    RelatedEntryController(RelatedEntryRepository related, SaleFinder known, UserClient users) {
         this.related = related;
         this.known = known;
-        this.members = members;
+        this.users = users;
     }
 
     /// Paginates by entry instead of by group, because one group can have thousands of entries.
@@ -67,7 +67,7 @@ class RelatedEntryController {
                         .limit(paging.size())
                         .toList();
         var customers = page.stream().map(it -> it.entrant().id()).toList();
-        var people = members.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
+        var people = users.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
         long total = groups.stream().mapToLong(it -> it.members().size()).sum();
         return PageOf.of(page, paging, total)
                 .map(it -> it.view(groups.get(it.index()), people.get(it.entrant().id())));
@@ -75,14 +75,14 @@ class RelatedEntryController {
 
     private record InGroup(int index, RelatedEntryRepository.Entrant entrant) {
 
-        RelatedEntry view(Relations.Group<?> group, MemberClient.@Nullable Member member) {
+        RelatedEntry view(Relations.Group<?> group, UserClient.@Nullable User user) {
             return new RelatedEntry(
                     index + 1,
                     group.members().size(),
                     group.shared(),
                     entrant.id(),
-                    member == null ? null : member.name(),
-                    member == null ? null : member.email(),
+                    user == null ? null : user.name(),
+                    user == null ? null : user.email(),
                     entrant.excludedBy());
         }
     }

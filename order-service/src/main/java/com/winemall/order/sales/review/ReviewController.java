@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.sales.web.SaleFinder;
-import com.winemall.order.shop.MemberClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
@@ -44,19 +44,19 @@ class ReviewController {
     private final SaleFinder known;
     private final OrderRepository orders;
     private final OrderChangeService batches;
-    private final MemberClient members;
+    private final UserClient users;
 
     ReviewController(
             ReviewRepository reviews,
             SaleFinder known,
             OrderRepository orders,
             OrderChangeService batches,
-            MemberClient members) {
+            UserClient users) {
         this.reviews = reviews;
         this.known = known;
         this.orders = orders;
         this.batches = batches;
-        this.members = members;
+        this.users = users;
     }
 
     /// @param id the sale ID
@@ -87,7 +87,7 @@ class ReviewController {
                         .flatMap(it -> it.rows().stream())
                         .map(row -> Objects.requireNonNull(found.get(row.orderId())).customerId())
                         .collect(Collectors.toSet());
-        var people = members.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
+        var people = users.byId(customers, request.getHeader(HttpHeaders.AUTHORIZATION));
         return groups.stream()
                 .map(group ->
                         new ReviewGroup(
@@ -167,14 +167,14 @@ class ReviewController {
         static ReviewedOrder of(
                 Order order,
                 ReviewRepository.Row row,
-                Map<CustomerId, MemberClient.Member> people) {
-            var member = people.get(order.customerId());
+                Map<CustomerId, UserClient.User> people) {
+            var user = people.get(order.customerId());
             var fulfilment = order.fulfilment();
             return new ReviewedOrder(
                     order.id(),
                     order.customerId(),
-                    member == null ? null : member.name(),
-                    member == null ? null : member.email(),
+                    user == null ? null : user.name(),
+                    user == null ? null : user.email(),
                     fulfilment == null ? null : fulfilment.address(),
                     order.units(),
                     order.status(),

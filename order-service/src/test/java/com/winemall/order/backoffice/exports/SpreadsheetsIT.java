@@ -16,7 +16,7 @@ import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
 import com.winemall.order.payments.RememberingProvider;
-import com.winemall.order.sales.InMemoryMemberClient;
+import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.test.TestClock;
 import java.io.ByteArrayInputStream;
@@ -217,8 +217,8 @@ class SpreadsheetsIT {
 
     @Test
     void a_workbook_of_orders_has_a_row_for_each_line_in_the_readers_words(
-            @Autowired InMemoryMemberClient members) throws IOException {
-        members.add(shop.customer.id(), "김서연", true);
+            @Autowired InMemoryUserClient users) throws IOException {
+        users.add(shop.customer.id(), "김서연", true);
         var order = shop.pay(shop.accept(shop.placed(), Shop.DISCOUNT, 3_000));
         move("customer_order set vat_percent = 10, placed_at", "id", order, "2005-01-10T03:00:00Z");
         var path = "/api/orders?scope=all&q=" + order;
@@ -242,8 +242,8 @@ class SpreadsheetsIT {
 
     @Test
     void the_report_of_sales_has_the_total_of_the_statement_in_each_month(
-            @Autowired InMemoryMemberClient members) throws IOException {
-        members.add(shop.customer.id(), "Kim", true);
+            @Autowired InMemoryUserClient users) throws IOException {
+        users.add(shop.customer.id(), "Kim", true);
         var reducedUnpaid = shop.accept(shop.placed(), Shop.DISCOUNT, 3_000);
         shop.customer
                 .post(reducedUnpaid, "cancellation", Shop.linesOf(new OrderLine(Shop.BAROLO, 1)))

@@ -3,7 +3,7 @@ package com.winemall.order.orders.leaving;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.orders.BuyerRepository;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// In these tests, version n of the member is from n seconds after [#START].
+/// In these tests, version n of the user is from n seconds after [#START].
 @OrderServiceTest
 class AccountBlocksIT {
 
@@ -53,10 +53,10 @@ class AccountBlocksIT {
     }
 
     private CustomerChanged change(long version, boolean isBlocked) {
-        var membership = new Membership(List.of(), false, false, null, null, isBlocked);
+        var accountState = new AccountState(List.of(), false, false, null, null, isBlocked);
         var at = START.plusSeconds(version);
         return new CustomerChanged(
-                customer, version, "jane@example.com", "Jane", "en", at, membership);
+                customer, version, "jane@example.com", "Jane", "en", at, accountState);
     }
 
     private boolean wasBlockedSince(long second) {

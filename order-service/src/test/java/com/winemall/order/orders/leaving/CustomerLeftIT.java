@@ -48,8 +48,8 @@ class CustomerLeftIT {
         wasPaid(contract);
         assertThat(shop.get(contract).text("termsVersion")).isEqualTo("template");
 
-        try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
-            members.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
+        try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
+            users.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
         }
 
         shop.customer.awaitStatus(unpaid, "CANCELLED");
@@ -209,8 +209,8 @@ class CustomerLeftIT {
 
     private void leave() {
         var contact = new Contact("kim@example.test", "Kim", "ko");
-        try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
-            members.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now(), contact));
+        try (TestTopic<UserEvent> users = TestTopic.open(Topics.USER_EVENTS)) {
+            users.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now(), contact));
         }
     }
 

@@ -2,7 +2,7 @@ package com.winemall.order.orders.web;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.order.sales.InMemoryMemberClient;
+import com.winemall.order.sales.InMemoryUserClient;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.ProblemException;
@@ -18,13 +18,13 @@ class CustomerOrderControllerTest {
     @ParameterizedTest
     @EnumSource(names = {"ORDER", "ACCESS"})
     void staff_cannot_order_for_a_customer_whose_age_is_not_checked(AdultsOnly adultCheck) {
-        var members = new InMemoryMemberClient();
-        var customer = members.add("Kim", true).id().value();
+        var users = new InMemoryUserClient();
+        var customer = users.add("Kim", true).id().value();
         var controller =
                 new CustomerOrderController(
                         null,
                         null,
-                        members,
+                        users,
                         new TokenSeparationOfDuties(),
                         new AgeCheck(() -> adultCheck));
         var body =

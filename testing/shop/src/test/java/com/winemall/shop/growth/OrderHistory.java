@@ -219,7 +219,7 @@ final class OrderHistory {
     private void addOthers() {
         copy(
                 "user-service",
-                "member",
+                "user_account",
                 hasId(customer),
                 EACH_CUSTOMER,
                 Map.of("email", EMAIL, "name", NAME, "confirmed_mailbox", EMAIL));

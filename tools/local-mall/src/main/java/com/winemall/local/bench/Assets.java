@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Finds the scripts and styles that a member's first visit downloads.
+/// Finds the scripts and styles that a user's first visit downloads.
 final class Assets {
 
     private static final String DIRECTORY = "/assets/";
     private static final Pattern IN_DOCUMENT = Pattern.compile("\"/assets/([^\"]+)\"");
 
-    /// What a script imports at once, and the later pages with their English texts, which members
+    /// What a script imports at once, and the later pages with their English texts, which users
     /// download in the background.
     private static final Pattern IN_SCRIPT =
             Pattern.compile(

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Creates thousands of members through user-service's own port, which only the local mall offers.
+/// Creates thousands of users through user-service's own port, which only the local mall offers.
 /// Signing up one by one would hash a password for each.
 public final class CustomerFactory {
 
@@ -18,7 +18,7 @@ public final class CustomerFactory {
         return request(count, 0, adminToken).list(Customer.class);
     }
 
-    /// Also returns what the members log in with.
+    /// Also returns what the users log in with.
     ///
     /// @param logins how many of them, from the first, get a refresh token
     public static List<Login> withLogins(int count, int logins, String adminToken) {
@@ -33,7 +33,7 @@ public final class CustomerFactory {
 
     private static MallClient.Answer request(int count, int logins, String adminToken) {
         return new MallClient(Addresses.USER_SERVICE)
-                .post("/local/members", adminToken, Map.of("count", count, "logins", logins))
+                .post("/local/users", adminToken, Map.of("count", count, "logins", logins))
                 .expect(200, 201);
     }
 

@@ -138,7 +138,7 @@ public final class MallClient {
                         .build());
     }
 
-    /// Logs a member in.
+    /// Logs a user in.
     ///
     /// @return the access token
     public String login(String email, String password) {

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
-/// Creates members through the gateway: each signs up and logs in, and repeats the request if there
+/// Creates users through the gateway: each signs up and logs in, and repeats the request if there
 /// are too many.
 public final class SignUpClient {
 
@@ -33,7 +33,7 @@ public final class SignUpClient {
     private Customer one() {
         var email = "customer-" + UUID.randomUUID() + "@example.com";
         var password = UUID.randomUUID().toString();
-        var member =
+        var user =
                 mall.post(
                                 "/api/users",
                                 null,
@@ -53,9 +53,9 @@ public final class SignUpClient {
                         .expect(200)
                         .body();
         return new Customer(
-                member.get("id").asString(),
+                user.get("id").asString(),
                 email,
-                member.get("name").asString(),
+                user.get("name").asString(),
                 login.get("accessToken").asString());
     }
 }

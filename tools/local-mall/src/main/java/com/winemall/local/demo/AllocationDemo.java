@@ -81,19 +81,19 @@ public final class AllocationDemo extends Demo {
         return finish();
     }
 
-    /// Only members who know their passwords can close their accounts.
+    /// Only users who know their passwords can close their accounts.
     private List<Customer> signUp() throws InterruptedException {
         List<Customer> made = new ArrayList<>();
         for (int i = 0; i < LEAVING; i++) {
             var email = "leaving-%d-%d@example.test".formatted(i, System.currentTimeMillis());
-            var member =
+            var user =
                     mall.post(
                                     "/api/users",
                                     null,
                                     Map.of("email", email, "password", PASSWORD, "name", "Leaving"))
                             .expect(201)
                             .body();
-            made.add(new Customer(member.get("id").asString(), email, "Leaving", ""));
+            made.add(new Customer(user.get("id").asString(), email, "Leaving", ""));
         }
         await(
                 "confirmation links are sent",
@@ -101,15 +101,15 @@ public final class AllocationDemo extends Demo {
         return made.stream().map(this::confirmed).toList();
     }
 
-    private Customer confirmed(Customer member) {
+    private Customer confirmed(Customer user) {
         var link =
-                TOKEN.matcher(mailbox.to(member.email()).getFirst().text())
+                TOKEN.matcher(mailbox.to(user.email()).getFirst().text())
                         .results()
                         .findFirst()
                         .orElseThrow();
         mall.post("/api/users/confirmations", null, Map.of("token", link.group(1))).expect(204);
         return new Customer(
-                member.id(), member.email(), member.name(), mall.login(member.email(), PASSWORD));
+                user.id(), user.email(), user.name(), mall.login(user.email(), PASSWORD));
     }
 
     private void theMerchantSendsTheOffers(String wine) throws InterruptedException {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class GreedyScript implements AutoCloseable {
 
     private static final int VISITORS_PAGES = 105;
-    private static final int MEMBERS_PAGES = 905;
+    private static final int USERS_PAGES = 905;
     private static final int IDLE_CONNECTIONS = 2_100;
 
     /// These idle connections are closed again, to make room for the script's own requests.
@@ -73,7 +73,7 @@ final class GreedyScript implements AutoCloseable {
     ///
     /// @param wines the paths that its pages watch
     void occupy(List<String> wines) throws IOException {
-        for (int i = 0; i < VISITORS_PAGES + MEMBERS_PAGES; i++) {
+        for (int i = 0; i < VISITORS_PAGES + USERS_PAGES; i++) {
             var paths =
                     IntStream.range(i * PATHS_PER_PAGE, (i + 1) * PATHS_PER_PAGE)
                             .mapToObj(it -> '"' + wines.get(it % wines.size()) + '"')

@@ -34,7 +34,7 @@ public final class OrderDemo extends Demo {
     private final IntFunction<List<Customer>> customers;
     private final Duration window;
 
-    /// @param customers a factory for the given number of members
+    /// @param customers a factory for the given number of users
     /// @param window the payment window
     public OrderDemo(
             MallClient mall,
@@ -174,7 +174,7 @@ public final class OrderDemo extends Demo {
     }
 
     /// Counts the mails in the mailbox to these customers, without those that confirm a new
-    /// member's address.
+    /// user's address.
     private long mails(Crowd crowd) {
         var theirs = crowd.customers().stream().map(Customer::email).collect(toSet());
         return mailbox.newest(2 * MAILS).stream()

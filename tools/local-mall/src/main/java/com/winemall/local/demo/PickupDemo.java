@@ -74,8 +74,8 @@ public final class PickupDemo extends Demo {
 
     /// @return her access token
     private String signUp(String email) throws InterruptedException {
-        var member = Map.of("email", email, "password", PASSWORD, "name", NAME, "locale", "en");
-        mall.post("/api/users", null, member).expect(201);
+        var user = Map.of("email", email, "password", PASSWORD, "name", NAME, "locale", "en");
+        mall.post("/api/users", null, user).expect(201);
         var token = inMail("confirmation email", email, CONFIRMATION);
         mall.post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
         var customer = mall.login(email, PASSWORD);
@@ -95,11 +95,11 @@ public final class PickupDemo extends Demo {
                     "ADULT_CHECK_REQUIRED",
                     codeOf(mall.post("/api/orders", customer, Map.of("lines", lines))));
         }
-        var member =
+        var user =
                 mall.post("/api/users/me/identification", customer, Map.of("token", "tok_adult"))
                         .expect(200)
                         .body();
-        see("age verified by the simulator", "true", member.get("adult").asString());
+        see("age verified by the simulator", "true", user.get("adult").asString());
     }
 
     /// @return the order's id

@@ -18,7 +18,7 @@ import org.springframework.web.service.annotation.PostExchange;
 public interface DirectoryApi {
 
     @GetExchange("/api/users/directory/ids")
-    MatchingMembers matchingMembers(@Valid MemberFilter filter);
+    MatchingUsers matchingUsers(@Valid UserFilter filter);
 
     /// Unknown IDs are omitted.
     @PostExchange("/api/users/directory/entries")
@@ -31,7 +31,7 @@ public interface DirectoryApi {
     /// @param byName whether to sort by name instead of newest first
     /// @param limit the maximum number of IDs to return; unlimited by default
     /// @param countLimit the number of matches at which counting stops; unlimited by default
-    record MemberFilter(
+    record UserFilter(
             @Nullable UUID group,
             @Nullable Only only,
             @Nullable Boolean byName,
@@ -49,7 +49,7 @@ public interface DirectoryApi {
     ///
     /// @param ids the user IDs
     /// @param total the total number of matches, regardless of `limit`, but at most `countLimit`
-    record MatchingMembers(List<UUID> ids, long total) {}
+    record MatchingUsers(List<UUID> ids, long total) {}
 
     /// A request for customer directory entries.
     ///

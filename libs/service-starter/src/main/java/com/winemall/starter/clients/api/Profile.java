@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param id the user ID
 /// @param email the email address
 /// @param name the user's name
-/// @param grade the membership grade
+/// @param grade the customer grade
 /// @param locale the preferred language
 /// @param localeIsDefault true if the user has never chosen a language; otherwise absent
 /// @param role the user's role

@@ -1,0 +1,138 @@
+package com.winemall.order.shop;
+
+import com.winemall.contracts.CustomerGroupId;
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.shop.UserClient.User;
+import com.winemall.starter.clients.ServiceClientFactory;
+import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.AddresseeLookupApi;
+import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
+import com.winemall.starter.clients.api.DirectoryApi;
+import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
+import com.winemall.starter.clients.api.UserLookupApi;
+import com.winemall.starter.clients.api.UserLookupApi.Lookup;
+import com.winemall.starter.clients.api.Profile;
+import com.winemall.starter.clients.api.ProfileApi;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestClientException;
+
+/// Looks users up in user-service, for requests of staff and for invoices. Customers' requests
+/// and the timers of orders do not depend on user-service.
+@Component
+class HttpUserClient implements UserClient, UserDirectoryClient {
+
+    private static final Logger log = LoggerFactory.getLogger(HttpUserClient.class);
+
+    /// Lookups are split into requests of this size, so that even the longest addresses stay within
+    /// the size limit of a request's body.
+    private static final int ASKED_AT_ONCE = 500;
+
+    private final ServiceClientFactory clients;
+
+    HttpUserClient(ServiceClientFactory clients) {
+        this.clients = clients;
+    }
+
+    @Override
+    public List<User> withEmails(Collection<String> emails, String authorization) {
+        return ask(emails, some -> new Lookup(some, null), authorization);
+    }
+
+    @Override
+    public List<User> withIds(Collection<CustomerId> ids, String authorization) {
+        return ask(uuids(ids), some -> new Lookup(null, some), authorization);
+    }
+
+    @Override
+    public Optional<User> withId(CustomerId id, String authorization) {
+        var api = clients.withToken(ProfileApi.class, ShopService.USERS, authorization);
+        return call(() -> {
+            try {
+                return Optional.of(user(api.profile(id.value())));
+            } catch (HttpClientErrorException.NotFound _) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    @Override
+    public Optional<Addressee> addressee(CustomerId id) {
+        var api = clients.withServiceKey(AddresseeLookupApi.class, ShopService.USERS);
+        return call(() -> api.addressees(Set.of(id.value()))).stream().findAny();
+    }
+
+    @Override
+    public Matches matching(UserFilter filter, String authorization) {
+
+        var found = call(() -> directory(authorization).matchingUsers(filter));
+        return new Matches(found.ids().stream().map(CustomerId::new).toList(), found.total());
+    }
+
+    @Override
+    public List<Account> accounts(List<CustomerId> ids, String authorization) {
+        var wanted = new DirectoryApi.WantedEntries(uuids(ids));
+        return call(() -> directory(authorization).directoryEntries(wanted)).stream()
+                .map(HttpUserClient::account)
+                .toList();
+    }
+
+    private DirectoryApi directory(String authorization) {
+        return clients.withToken(DirectoryApi.class, ShopService.USERS, authorization);
+    }
+
+    private <T> List<User> ask(
+            Collection<T> values, Function<List<T>, Lookup> lookup, String authorization) {
+        var api = clients.withToken(UserLookupApi.class, ShopService.USERS, authorization);
+        return values.stream()
+                .gather(Gatherers.windowFixed(ASKED_AT_ONCE))
+                .flatMap(some -> call(() -> api.lookUp(lookup.apply(some))).stream())
+                .map(HttpUserClient::user)
+                .toList();
+    }
+
+    private static User user(Profile it) {
+        return new User(
+                it.id(), it.email(), it.name(), it.emailConfirmed(), it.adult(), it.unclaimed());
+    }
+
+    private static Account account(DirectoryApi.DirectoryEntry it) {
+        return new Account(
+                new CustomerId(it.id()),
+                it.email(),
+                it.name(),
+                it.groups().stream().map(CustomerGroupId::value).toList(),
+                it.note(),
+                it.unclaimed(),
+                it.consenting());
+    }
+
+    private static List<UUID> uuids(Collection<CustomerId> ids) {
+        return ids.stream().map(CustomerId::value).toList();
+    }
+
+    private static <T> T call(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (RestClientException e) {
+            log.atWarn()
+                    .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
+                    .log("users not looked up");
+            throw new ProblemException(
+                    CommonProblem.SERVICE_UNAVAILABLE,
+                    "user-service did not return the customers; try again in a moment");
+        }
+    }
+}

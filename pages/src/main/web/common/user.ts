@@ -1,0 +1,52 @@
+import type { Api } from "./api";
+import { isLanguageChosen, speak } from "./language";
+import { go, inShop, load } from "./router";
+import { call, get, isLoggedIn } from "./session";
+import { createStore } from "./store";
+
+export type User = Api["Profile"];
+export type Role = Api["Profile"]["role"];
+
+/** The logged-in user, stored so that pages need no request for it. */
+export const user = createStore<User | undefined>(remembered());
+
+function remembered(): User | undefined {
+  return isLoggedIn()
+    ? (JSON.parse(localStorage.getItem("user") ?? "null") ?? undefined)
+    : undefined;
+}
+
+addEventListener("storage", ({ key }) => {
+  if (key === "user" || key === null) user.set(remembered());
+});
+
+export function remember(next: User | undefined) {
+  if (next) localStorage.setItem("user", JSON.stringify(next));
+  else localStorage.removeItem("user");
+  user.set(next);
+}
+
+/** Opens the login page, which then returns to `then`. */
+export function logInFirst(then = location.pathname + location.search) {
+  go(`/login?${new URLSearchParams({ then })}`, "replace");
+}
+
+/** The path of the age check, which then returns to this page. */
+export const adultCheck = () =>
+  `/adult-check?${new URLSearchParams({ then: location.pathname + location.search })}`;
+
+/** Opens the page that the user wanted before the login. */
+export async function enter(then: string | null) {
+  const user = await get("/api/users/me");
+  remember(user);
+  if (!user.localeIsDefault && !isLanguageChosen()) speak(user.locale);
+  load(inShop(then));
+}
+
+export async function logOut(then: string) {
+  await call("DELETE", "/api/session");
+  remember(undefined);
+  // The tab may hold a checkout draft with an address.
+  sessionStorage.clear();
+  load(then);
+}
