@@ -2258,9 +2258,9 @@ components:
             type: string
             format: date-time
           reason:
-            title: ReturnReason
+            title: WithdrawalReason
             allOf:
-              - $ref: "#/components/schemas/ReturnReason"
+              - $ref: "#/components/schemas/WithdrawalReason"
             description: the return reason; absent means a change of mind
       bindings:
         kafka:
@@ -7851,15 +7851,15 @@ components:
       type: string
       format: uuid
       description: Identifies a request to the supplier.
-    ReturnReason:
-      title: ReturnReason
+    WithdrawalReason:
+      title: WithdrawalReason
       type: string
       enum:
         - CHANGED_MIND
         - DAMAGED
         - FAULTY
         - WRONG_WINE
-      description: The customer's reason for a return.
+      description: The customer's reason for a withdrawal.
     SaleId:
       title: SaleId
       type: string

@@ -8466,7 +8466,7 @@ paths:
 
         Without `amount`, the refund is the cost of `lines`, plus delivery if they are the last items in their box. Without `lines`, it reduces the price of the wine `forProductId`, of delivery (`forDelivery: true`), or otherwise of the whole order. That reduction stays with the items kept, so it lowers a later refund only if they cost less than the reduction.
 
-        Items in open returns are refunded first, which settles those returns, unless `besideWithdrawals` is true. `returnReason` applies to all lines. By default, returned items keep the customer's reason and others count as the shop's fault. An `amount` that covers the lines in full also counts as the shop's fault.
+        Items in open returns are refunded first, which settles those returns, unless `besideWithdrawals` is true. `withdrawalReason` applies to all lines. By default, returned items keep the customer's reason and others count as the shop's fault. An `amount` that covers the lines in full also counts as the shop's fault.
 
         Refunding the last items of an unfulfilled order ends it with a full refund. With `CHANGED_MIND`, the delivery cost for the rest of its box is withheld as `keptForBox`.
 
@@ -24245,7 +24245,7 @@ components:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
           minItems: 1
-        returnReason:
+        withdrawalReason:
           type: string
           description: The return reason to assume.
           enum:
@@ -24299,7 +24299,7 @@ components:
         restock:
           type: boolean
           description: Whether to return the items to stock.
-        returnReason:
+        withdrawalReason:
           type: string
           description: "The return reason for all items. By default, items in an open\
             \ return keep the customer's reason, and others count as the shop's fault."
@@ -29600,7 +29600,7 @@ components:
           enum:
           - STATUS
           - REFUND
-          - RETURN
+          - WITHDRAWAL
           - PAYMENT
           - DETAILS
       required:

@@ -37,7 +37,7 @@ export type Refund = Api["RefundView"];
 export type RefundState = Refund["state"];
 export type Quote = Api["Quote"];
 export type Withdrawal = Api["Withdrawal"];
-export type ReturnReason = Withdrawal["reason"];
+export type WithdrawalReason = Withdrawal["reason"];
 export type Withdrawals = Api["Withdrawals"];
 
 /** An invoice or a credit note. */

@@ -2785,7 +2785,7 @@ export interface components {
         NewQuote: {
             besideWithdrawals?: boolean;
             lines: components["schemas"]["RequestedLine"][];
-            returnReason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
+            withdrawalReason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
         };
         NewRefund: {
             amount?: number;
@@ -2796,7 +2796,7 @@ export interface components {
             message?: string;
             reason: string;
             restock: boolean;
-            returnReason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
+            withdrawalReason?: "CHANGED_MIND" | "DAMAGED" | "FAULTY" | "WRONG_WINE";
         };
         NewReplacement: {
             lines: components["schemas"]["RequestedLine"][];
@@ -3990,7 +3990,7 @@ export interface components {
             at: string;
             by: string;
             status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
-            subject: "STATUS" | "REFUND" | "RETURN" | "PAYMENT" | "DETAILS";
+            subject: "STATUS" | "REFUND" | "WITHDRAWAL" | "PAYMENT" | "DETAILS";
         };
         StaffMember: {
             email: string;

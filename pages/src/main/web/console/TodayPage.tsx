@@ -119,7 +119,7 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
 /** Lists what is waiting for a decision by staff, limited to what this user's role can decide. */
 function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   const pace = every(15_000);
-  const returns = useLoaded(apiPath("/api/withdrawals", { awaited: true, size: 1 }), pace);
+  const withdrawals = useLoaded(apiPath("/api/withdrawals", { awaited: true, size: 1 }), pace);
   const shortages = useLoaded("/api/products/shortages", pace);
   const differences = useLoaded(
     may("audit") ? apiPath("/api/payments/differences", { size: 1 }) : undefined,
@@ -146,7 +146,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   };
   if (payments.length > 0) items.push([paths.payments, payments.join(", ")]);
   count(differences, paths.audit, words.differences);
-  count(returns, paths.returns, words.returns);
+  count(withdrawals, paths.withdrawals, words.withdrawals);
   if (shortages.data?.length) {
     items.push([paths.pos, text.pos.winesShort({ count: shortages.data.length })]);
   }
@@ -176,7 +176,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     ]);
   }
 
-  const isAway = [returns, shortages, differences, mails, allocations, webhooks].some(
+  const isAway = [withdrawals, shortages, differences, mails, allocations, webhooks].some(
     (it) => it.isAway,
   );
   // A link keeps its target and its focus while other tasks appear and its own count changes.
@@ -194,7 +194,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
       {isAway ? (
         <p role="status">{text.partAway}</p>
       ) : (
-        returns.data && items.length === 0 && <p class="soft">{words.nothingToDecide}</p>
+        withdrawals.data && items.length === 0 && <p class="soft">{words.nothingToDecide}</p>
       )}
     </Section>
   );

@@ -34,7 +34,7 @@ import { BenchPage } from "./packing/BenchPage";
 import { SlipsPage } from "./packing/SlipsPage";
 import { PaymentsPage } from "./order/PaymentsPage";
 import { PickupPage } from "./order/PickupPage";
-import { ReturnsPage } from "./order/ReturnsPage";
+import { WithdrawalsPage } from "./order/WithdrawalsPage";
 import { SagasPage } from "./saga/SagasPage";
 import { TransfersPage } from "./order/TransfersPage";
 import paths from "./paths.json";
@@ -84,7 +84,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   bench: ["packing", BenchPage],
   deliveries: ["deliveries", DeliveriesPage],
   pickup: ["pickup", PickupPage],
-  returns: ["returns", ReturnsPage],
+  withdrawals: ["withdrawals", WithdrawalsPage],
   payments: ["payments", PaymentsPage],
   transfers: ["transfers", TransfersPage],
   bankStatements: ["bankStatements", BankStatementsPage],

@@ -19,7 +19,7 @@ const MENU = {
     packing: ["GET /api/today"],
     deliveries: ["POST /api/orders/{id}/delivery"],
     pickup: ["GET /api/pickups"],
-    returns: ["POST /api/withdrawals/{id}/receipt"],
+    withdrawals: ["POST /api/withdrawals/{id}/receipt"],
     pos: ["GET /api/products/shortages"],
   },
   wines: {

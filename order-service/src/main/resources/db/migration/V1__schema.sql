@@ -424,7 +424,7 @@ create table withdrawal (
     settled_at          timestamptz,
     refunded_in_advance boolean     not null default false, -- and the bottles are not back yet
     deduction           bigint      not null default 0,
-    reason              text        not null default 'CHANGED_MIND', -- see ReturnReason
+    reason              text        not null default 'CHANGED_MIND', -- see WithdrawalReason
     constraint withdrawal_quantity_is_positive check (quantity > 0),
     constraint withdrawal_status_is_known check (status in ('REQUESTED', 'REFUNDED', 'ENDED')),
     constraint withdrawal_settled_has_its_time

@@ -22,7 +22,7 @@ import { OrderLink, shortId } from "./OrdersPage";
 import { stateOf } from "./OrderState";
 import { Refunds } from "./Refunds";
 import { Replacements } from "./Replacements";
-import { Returns } from "./Returns";
+import { Withdrawals } from "./Withdrawals";
 import { needsStaff, SagaActions } from "./SagaActions";
 import { SagaSection } from "../saga/SagaSection";
 import { waitsFor } from "../saga/SagasPage";
@@ -46,7 +46,7 @@ export function OrderPage({ id }: { id: string }) {
   const order = useLoaded(apiPath("/api/orders/{id}", { id }), () => PACE);
   const refunds = useLoaded(apiPath("/api/orders/{id}/refunds", { id, all: true }), () => PACE);
   const hasLeft = order.data && GONE_OUT.includes(order.data.status);
-  const returns = useLoaded(
+  const loadedWithdrawals = useLoaded(
     hasLeft ? apiPath("/api/orders/{id}/withdrawals", { id }) : undefined,
     () => SLOW_PACE,
   );
@@ -54,7 +54,7 @@ export function OrderPage({ id }: { id: string }) {
     hasLeft ? apiPath("/api/orders/{id}/replacements", { id }) : undefined,
     () => SLOW_PACE,
   );
-  const withdrawals = returns.data?.withdrawals ?? [];
+  const withdrawals = loadedWithdrawals.data?.withdrawals ?? [];
   const it = saga.data;
   if (saga.problem || order.problem) {
     return <Board title={text.noSuchOrder} />;
@@ -65,7 +65,7 @@ export function OrderPage({ id }: { id: string }) {
 
   const reload = async () =>
     void (await Promise.all(
-      [saga, order, refunds, returns, replacements].map((loaded) => loaded.reload()),
+      [saga, order, refunds, loadedWithdrawals, replacements].map((loaded) => loaded.reload()),
     ));
   const hasCoupon = order.data.couponCode !== undefined;
   const title = it?.stuckReason
@@ -113,7 +113,7 @@ export function OrderPage({ id }: { id: string }) {
       {it && needsStaff(it) && sagaActions}
       {may("payments") && <Disputes order={order.data} />}
       <MoneyEntries order={order.data} reload={reload} />
-      <Returns withdrawals={withdrawals} reload={reload} />
+      <Withdrawals withdrawals={withdrawals} reload={reload} />
       <Refunds orderId={id} refunds={refunds.data ?? []} reload={reload} />
       {may("invoices") && <OrderInvoices order={order.data} />}
       <Replacements orders={replacements.data ?? []} />

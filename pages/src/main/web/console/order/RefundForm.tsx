@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
-import type { Order, ReturnReason, Withdrawal } from "../../common/api";
+import type { Order, WithdrawalReason, Withdrawal } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
 import { postOnce } from "../../common/postOnce";
-import { ReturnReasonField } from "../../common/ReturnReasonField";
+import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { useQuote } from "../../common/useQuote";
 import { Action } from "../Action";
 import { CustomerMessage, Reason } from "../Board";
@@ -23,7 +23,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
   const { fields, lines, isAll, chooseAll, clear } = useUnitFields(order, text.bottlesOf);
   const [typed, setTyped] = useState("");
   const [areOthers, setOthers] = useState(false);
-  const [returnReason, setReturnReason] = useState<ReturnReason | "">("");
+  const [withdrawalReason, setWithdrawalReason] = useState<WithdrawalReason | "">("");
   // Counts the refunds. The text fields use the count as their key, which empties them after each
   // refund.
   const [made, setMade] = useState(0);
@@ -36,7 +36,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
     lines.length > 0
       ? {
           lines,
-          ...(returnReason && { returnReason }),
+          ...(withdrawalReason && { withdrawalReason }),
           ...(isAnnounced && areOthers && { besideWithdrawals: true }),
         }
       : undefined;
@@ -62,7 +62,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
     );
     clear();
     setTyped("");
-    setReturnReason("");
+    setWithdrawalReason("");
     setOthers(false);
     setMade(made + 1);
     await reload();
@@ -82,27 +82,27 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
       </button>
       {isAnnounced && (
         <>
-          <p class="notice warning">{text.settlesReturn}</p>
+          <p class="notice warning">{text.settlesWithdrawal}</p>
           <label class="check">
             <input
               type="checkbox"
               checked={areOthers}
               onChange={({ currentTarget }) => setOthers(currentTarget.checked)}
             />
-            <span>{text.besideReturn}</span>
+            <span>{text.besideWithdrawal}</span>
           </label>
         </>
       )}
       {units && (
-        <ReturnReasonField
-          label={text.whyReturned}
-          hint={text.whyReturnedHint}
+        <WithdrawalReasonField
+          label={text.whyWithdrawn}
+          hint={text.whyWithdrawnHint}
           names={{
             "": isAnnounced && !areOthers ? text.asCustomerStated : text.shopsDecision,
-            ...text.returnReasons,
+            ...text.withdrawalReasons,
           }}
-          value={returnReason}
-          onChange={setReturnReason}
+          value={withdrawalReason}
+          onChange={setWithdrawalReason}
         />
       )}
       {units && <RestockChoice />}

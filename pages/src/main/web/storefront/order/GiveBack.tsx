@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { orderTexts } from "../../messages/later";
-import type { Order, OrderLine, ReturnReason, Withdrawals } from "../../common/api";
+import type { Order, OrderLine, WithdrawalReason, Withdrawals } from "../../common/api";
 import { now } from "../../common/clock";
 import { Failure } from "../../common/Failure";
 import { longDay, money } from "../../common/format";
-import { ReturnReasonField } from "../../common/ReturnReasonField";
+import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
@@ -25,7 +25,7 @@ type Props = { order: Order; line: OrderLine; of: Loaded<Withdrawals> };
 /** Offers to return bottles of a line, or shows the status of a return. */
 export function GiveBack({ order, line, of }: Props) {
   const text = orderTexts.withdrawal;
-  const [reason, setReason] = useState<ReturnReason>("CHANGED_MIND");
+  const [reason, setReason] = useState<WithdrawalReason>("CHANGED_MIND");
   const keeping = useAction();
   const explain = reason === "CHANGED_MIND" ? text.detail : text.shopsFault;
   const requested = of.data?.withdrawals.filter(
@@ -67,9 +67,9 @@ export function GiveBack({ order, line, of }: Props) {
           confirm={text.confirm}
           title={text.title({ wine: orderedTitleOf(line) })}
           keep={text.keep}
-          returnReason={reason}
+          withdrawalReason={reason}
           fields={
-            <ReturnReasonField
+            <WithdrawalReasonField
               label={text.why}
               names={text.reasons}
               value={reason}

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../../messages";
 import { delivery, orderTexts } from "../../messages/later";
-import type { Order, OrderLine, Quote, ReturnReason } from "../../common/api";
+import type { Order, OrderLine, Quote, WithdrawalReason } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
@@ -21,7 +21,7 @@ type Props = {
   title: string;
   keep: string;
   /** Why the units are returned. A cancellation has no reason. */
-  returnReason?: ReturnReason;
+  withdrawalReason?: WithdrawalReason;
   /** Further fields of the dialog. */
   fields?: ComponentChildren;
   isPossible?: (quote: Quote) => boolean;
@@ -39,7 +39,7 @@ export function GiveUpButton({
   line,
   max,
   initial,
-  returnReason,
+  withdrawalReason,
   fields,
   isPossible,
   action,
@@ -51,7 +51,7 @@ export function GiveUpButton({
   const isValid = Number.isInteger(units.quantity) && units.quantity >= 1 && units.quantity <= max;
   const { quote, problem } = useQuote(
     order,
-    isValid ? { lines: [units], ...(returnReason && { returnReason }) } : undefined,
+    isValid ? { lines: [units], ...(withdrawalReason && { withdrawalReason }) } : undefined,
   );
 
   return (

@@ -451,7 +451,7 @@ final class Samples {
                 Topics.ORDER_EVENTS,
                 "damaged",
                 new OrderEvent.WithdrawalRequested(
-                        ORDER, 7, CUSTOMER, returned, AT, ReturnReason.DAMAGED));
+                        ORDER, 7, CUSTOMER, returned, AT, WithdrawalReason.DAMAGED));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.WithdrawalEnded(

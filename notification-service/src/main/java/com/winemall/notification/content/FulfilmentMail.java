@@ -2,7 +2,7 @@ package com.winemall.notification.content;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.Parcel;
 import java.time.Instant;
 import java.util.List;
@@ -75,7 +75,7 @@ public sealed interface FulfilmentMail extends MailContent.AboutOrder {
     ///
     /// @param fault the reported defect, or null for a change of mind
     record WithdrawalConfirmed(
-            OrderId orderId, Line line, Instant requestedAt, @Nullable ReturnReason fault)
+            OrderId orderId, Line line, Instant requestedAt, @Nullable WithdrawalReason fault)
             implements FulfilmentMail {}
 
     /// @param refused true if staff have refused it, and false if the customer keeps the wine

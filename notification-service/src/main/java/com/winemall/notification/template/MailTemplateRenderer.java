@@ -9,7 +9,7 @@ import com.samskivert.mustache.Template;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.Language;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SecurityChange;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
@@ -61,7 +61,7 @@ final class MailTemplateRenderer {
                 Stream.of(
                         CancelReason.class,
                         CouponProblem.class,
-                        ReturnReason.class,
+                        WithdrawalReason.class,
                         SecurityChange.class,
                         Role.class));
         var compiler =

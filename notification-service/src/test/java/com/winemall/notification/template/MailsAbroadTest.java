@@ -85,7 +85,7 @@ class MailsAbroadTest {
     }
 
     @Test
-    void the_contract_has_the_days_for_a_return_of_its_order_and_not_those_of_today()
+    void the_contract_has_the_days_for_a_withdrawal_of_its_order_and_not_those_of_today()
             throws ReflectiveOperationException {
         var paid = SAMPLES.of(OrderMail.OrderPaid.class);
 

@@ -15,7 +15,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Units;
 import com.winemall.contracts.order.Parcel;
@@ -1122,7 +1122,7 @@ class MustacheEmailWriterTest {
     void the_shop_pays_the_way_back_only_for_its_own_fault() {
         var line = PAYMENT_REQUEST.lines().getFirst();
         var leaking =
-                new FulfilmentMail.WithdrawalConfirmed(ORDER, line, DUE, ReturnReason.DAMAGED);
+                new FulfilmentMail.WithdrawalConfirmed(ORDER, line, DUE, WithdrawalReason.DAMAGED);
         var unwanted = new FulfilmentMail.WithdrawalConfirmed(ORDER, line, DUE, null);
 
         assertThat(write(leaking, JANE).text())

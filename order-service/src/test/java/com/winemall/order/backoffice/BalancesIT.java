@@ -9,7 +9,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
@@ -158,14 +158,14 @@ class BalancesIT {
         var added = shop.pay(addedTo(first));
         shop.awaitRefunds(first, "REFUNDED");
 
-        endByStaff(added, ReturnReason.CHANGED_MIND);
+        endByStaff(added, WithdrawalReason.CHANGED_MIND);
         shop.awaitRefunds(added, "REFUNDED");
 
         assertThat(balanceOf(first)).isEqualTo(new Balance(79_000, 0, 79_000));
         assertThat(balanceOf(added)).isEqualTo(new Balance(3_000, 0, 3_000));
         assertNoFindings(since, first, added);
 
-        endByStaff(first, ReturnReason.CHANGED_MIND);
+        endByStaff(first, WithdrawalReason.CHANGED_MIND);
         shop.awaitRefunds(first, "REFUNDED", "REFUNDED");
         shop.awaitRefunds(added, "REFUNDED", "REFUNDED");
 
@@ -180,7 +180,7 @@ class BalancesIT {
         var first = paidWithFreeDeliveryFrom(500_000);
         var added = shop.pay(addedTo(first));
 
-        endByStaff(first, ReturnReason.DAMAGED);
+        endByStaff(first, WithdrawalReason.DAMAGED);
         shop.awaitRefunds(first, "REFUNDED");
 
         assertThat(balanceOf(first)).isEqualTo(new Balance(0, 0, 0));
@@ -253,7 +253,7 @@ class BalancesIT {
         return added;
     }
 
-    private void endByStaff(OrderId order, ReturnReason reason) {
+    private void endByStaff(OrderId order, WithdrawalReason reason) {
         var body =
                 Map.of(
                         "lines",
@@ -262,7 +262,7 @@ class BalancesIT {
                         "a call",
                         "restock",
                         true,
-                        "returnReason",
+                        "withdrawalReason",
                         reason);
         shop.admin.post(order, "refunds", JsonMapper.shared().writeValueAsString(body)).expect(201);
         var payment =

@@ -59,7 +59,7 @@ class OpeningGapTest {
     }
 
     @Test
-    void france_is_not_done_with_seven_days_for_a_return() {
+    void france_is_not_done_with_seven_days_for_a_withdrawal() {
         var france =
                 new ShopRegion("FR", ZoneId.of("Europe/Paris"), Currency.getInstance("EUR"), 7);
 

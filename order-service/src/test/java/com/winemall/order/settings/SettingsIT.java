@@ -416,7 +416,7 @@ class SettingsIT {
     }
 
     @Test
-    void the_contract_has_the_days_for_a_return_from_before_a_change() {
+    void the_contract_has_the_days_for_a_withdrawal_from_before_a_change() {
         var order = shop.paymentRequested();
         save("region", region("Asia/Seoul", "KRW")).expect(200);
 

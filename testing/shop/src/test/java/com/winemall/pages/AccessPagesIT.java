@@ -49,9 +49,9 @@ class AccessPagesIT extends ConsoleTest {
     }
 
     @Test
-    void accounting_reads_orders_and_payments_and_changes_no_return() {
+    void accounting_reads_orders_and_payments_and_changes_no_withdrawal() {
         var customer = newCustomer("Lee Jun");
-        var order = newReturn(customer, merchant.addWine(1));
+        var order = newWithdrawal(customer, merchant.addWine(1));
         var accountant = newStaff("ACCOUNTING");
         logIn(accountant);
 

@@ -53,7 +53,7 @@ class ConsoleIT extends ConsoleTest {
                     "/console/packing",
                     "/console/deliveries",
                     "/console/pickup",
-                    "/console/returns",
+                    "/console/withdrawals",
                     "/console/payments",
                     "/console/transfers",
                     "/console/bank-statements",
@@ -126,7 +126,7 @@ class ConsoleIT extends ConsoleTest {
         var paid = buy(customer, wine, 2, DELIVERY);
         ship(buy(customer, wine, 1, DELIVERY));
         merchant.post(buy(customer, wine, 1, PICKUP).path() + "/readiness", Map.of());
-        newReturn(customer, wine);
+        newWithdrawal(customer, wine);
         var closed = closedReleaseWithRequest(wine, customer);
         var release = merchant.openSale(wine, 6, Map.of("name", titleOf(wine)));
         var unpaid = customer.orderOf(customer.enter(release));
@@ -246,8 +246,8 @@ class ConsoleIT extends ConsoleTest {
     @Test
     void a_bottle_that_came_back_is_refunded_and_not_sold_again() {
         var wine = merchant.addWine(1);
-        var row = row(numberOf(newReturn(shop.newShopper(), wine)));
-        openAsAdministrator("/console/returns");
+        var row = row(numberOf(newWithdrawal(shop.newShopper(), wine)));
+        openAsAdministrator("/console/withdrawals");
 
         button(row, "Mark as received").click();
         dialog().getByLabel("Write off as broken").check();
@@ -316,7 +316,7 @@ class ConsoleIT extends ConsoleTest {
         var paid = buy(customer, wine, 2, DELIVERY);
         var ready = buy(customer, wine, 1, PICKUP);
         merchant.post(ready.path() + "/readiness", Map.of());
-        var returned = row(numberOf(newReturn(customer, wine)));
+        var returned = row(numberOf(newWithdrawal(customer, wine)));
         listOnlyOrdersOf(wine);
         openAsAdministrator("/console");
         var keys = new Keys(page);

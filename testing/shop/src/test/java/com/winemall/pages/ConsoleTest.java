@@ -312,7 +312,7 @@ abstract class ConsoleTest extends BrowserTest {
     }
 
     /// Returns a delivered order of one bottle, whose customer has announced its return.
-    Order newReturn(Shopper customer, Wine wine) {
+    Order newWithdrawal(Shopper customer, Wine wine) {
         var order = ship(buy(customer, wine, 1, DELIVERY));
         merchant.post(order.path() + "/delivery", Map.of());
         var withdrawal =

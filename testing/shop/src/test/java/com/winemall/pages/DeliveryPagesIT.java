@@ -268,7 +268,7 @@ class DeliveryPagesIT extends ShoppingTest {
     }
 
     @Test
-    void the_reason_of_a_return_decides_its_quote_and_staff_can_correct_it() {
+    void the_reason_of_a_withdrawal_decides_its_quote_and_staff_can_correct_it() {
         var order = ship(paidWithCoupon());
         visit(pageOf(order));
         var dialog = page.locator("dialog[open]");

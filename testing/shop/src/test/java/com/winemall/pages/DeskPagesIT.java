@@ -37,7 +37,7 @@ class DeskPagesIT extends ConsoleTest {
                 Map.of("amount", 5_000, "reason", "Late", "restock", false));
         merchant.post(buy(customer, wine, 1, DELIVERY).path() + "/packing", Map.of());
         merchant.post(buy(customer, wine, 1, PICKUP).path() + "/readiness", Map.of());
-        newReturn(customer, wine);
+        newWithdrawal(customer, wine);
         var paused = merchant.openSale(wine, 1, Map.of());
         merchant.post(paused.path() + "/pause", Map.of());
         var soldOut = merchant.addWine(0);

@@ -213,7 +213,7 @@ class PicturesIT extends ConsoleTest {
     @Order(6)
     void today() {
         var customer = newCustomer("Kim Seoyeon");
-        newReturn(customer, sample("Tignanello"));
+        newWithdrawal(customer, sample("Tignanello"));
         merchant.post(buy(customer, sample("Krug"), 1, PICKUP).path() + "/readiness", Map.of());
         merchant.planSale(sample("Opus One"), 24, atHour(2, 19), Map.of("name", "Opus One 2019"));
 

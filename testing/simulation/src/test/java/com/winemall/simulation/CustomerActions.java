@@ -53,7 +53,7 @@ final class CustomerActions {
                             "announce a return",
                             10,
                             in(SHIPPING, DELIVERED, COLLECTED),
-                            CustomerActions::announceReturn),
+                            CustomerActions::requestWithdrawal),
                     withAccount(
                             "keep announced bottles",
                             1,
@@ -250,7 +250,7 @@ final class CustomerActions {
         }
     }
 
-    private static void announceReturn(Turn turn) {
+    private static void requestWithdrawal(Turn turn) {
         var notes = turn.notes();
         var atHome = notes.kept.minus(notes.announced);
         if (atHome.isEmpty()) {
@@ -273,7 +273,7 @@ final class CustomerActions {
             turn.tell(
                     "%s wants to give back %s of %s, and is refused.",
                     notes.customer, bottles, notes);
-            turn.laws().returnWasRefused(notes);
+            turn.laws().withdrawalWasRefused(notes);
         }
     }
 

@@ -403,7 +403,7 @@ final class MerchantLaws {
     }
 
     /// Is called when a customer could not announce the return of bottles that have left the shop.
-    void returnWasRefused(OrderNotes notes) {
+    void withdrawalWasRefused(OrderNotes notes) {
         requireTime(
                 notes.timeToAct(order(notes).status()),
                 Duration.ofDays(SimulatedShop.LAW.withdrawalDays()),

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
@@ -41,7 +41,7 @@ final class OrderNotes {
     Bottles announced = Bottles.NONE;
 
     /// Why the announced bottles of each wine come back.
-    final Map<Wine, ReturnReason> reasons = new EnumMap<>(Wine.class);
+    final Map<Wine, WithdrawalReason> reasons = new EnumMap<>(Wine.class);
 
     /// The bottles whose return was refunded, and that are not back yet.
     Bottles refundedInAdvance = Bottles.NONE;

@@ -11,7 +11,7 @@ import static com.winemall.simulation.Action.in;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome.Adjusted;
@@ -309,7 +309,7 @@ final class StaffActions {
         return restock ? "to be sold again" : "not to be sold again";
     }
 
-    private static String wordsFor(ReturnReason reason) {
+    private static String wordsFor(WithdrawalReason reason) {
         return reason == null ? "" : " as " + reason;
     }
 
@@ -461,7 +461,7 @@ final class StaffActions {
             Turn turn,
             Bottles bottles,
             Bottles givenBack,
-            ReturnReason reason,
+            WithdrawalReason reason,
             boolean restock,
             long costBefore) {
         var notes = turn.notes();
@@ -477,7 +477,7 @@ final class StaffActions {
             Turn turn,
             Bottles bottles,
             Bottles givenBack,
-            ReturnReason reason,
+            WithdrawalReason reason,
             boolean restock,
             long costBefore) {
         var notes = turn.notes();
@@ -505,10 +505,10 @@ final class StaffActions {
         }
         var wine = turn.oneOf(notes.announced.wines());
         var bottle = Bottles.of(wine, 1);
-        long inFull = quote(turn, bottle, ReturnReason.FAULTY);
+        long inFull = quote(turn, bottle, WithdrawalReason.FAULTY);
         long amount = Math.max(1, inFull + turn.oneOf(List.of(0, 0, 0, -2_000, 2_000)));
         long asAnnounced = quote(turn, bottle, null);
-        var reason = asAnnounced < inFull && inFull <= amount ? ReturnReason.FAULTY : null;
+        var reason = asAnnounced < inFull && inFull <= amount ? WithdrawalReason.FAULTY : null;
         long worth = reason == null ? asAnnounced : inFull;
         long costBefore = turn.laws().costOfBox(notes);
         var wanted = new AdjustOrder(bottle.lines(), amount, "A reason", null, false);
@@ -524,7 +524,7 @@ final class StaffActions {
         }
     }
 
-    private static long quote(Turn turn, Bottles bottles, ReturnReason reason) {
+    private static long quote(Turn turn, Bottles bottles, WithdrawalReason reason) {
         return turn.change(it -> it.adjustments().quoteForStaff(bottles.lines(), false, reason))
                 .orElseThrow()
                 .refund();

@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.Order;
@@ -292,7 +292,7 @@ record SteeringStaff(
                                 random.nextBoolean(),
                                 new AmountFor.WholeOrder(),
                                 false,
-                                random.nextBoolean() ? ReturnReason.CHANGED_MIND : null));
+                                random.nextBoolean() ? WithdrawalReason.CHANGED_MIND : null));
     }
 
     private Following changeAnOrder(BiConsumer<LockedOrder, List<OrderLine>> call) {

@@ -1,6 +1,6 @@
 package com.winemall.simulation;
 
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import java.util.List;
@@ -47,8 +47,8 @@ record Turn(
         return choices.get(dice.nextInt(choices.size()));
     }
 
-    ReturnReason aReason() {
-        return chance(50) ? ReturnReason.CHANGED_MIND : oneOf(List.of(ReturnReason.values()));
+    WithdrawalReason aReason() {
+        return chance(50) ? WithdrawalReason.CHANGED_MIND : oneOf(List.of(WithdrawalReason.values()));
     }
 
     /// Chooses all of the bottles now and then, and mostly some of one wine.

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.order.Order;
@@ -31,8 +31,8 @@ final class TwinHistory {
                 .anyMatch(it -> !it.getKey().kept.equals(it.getValue().kept()))) {
             handOver(box.place());
             ends.forEach((copy, end) -> {
-                refundOneByOne(copy, end.missing().minus(copy.takenOutByShop), ReturnReason.FAULTY);
-                refundOneByOne(copy, copy.wanted().minus(end.wanted()), ReturnReason.CHANGED_MIND);
+                refundOneByOne(copy, end.missing().minus(copy.takenOutByShop), WithdrawalReason.FAULTY);
+                refundOneByOne(copy, copy.wanted().minus(end.wanted()), WithdrawalReason.CHANGED_MIND);
             });
         }
     }
@@ -89,7 +89,7 @@ final class TwinHistory {
         }
     }
 
-    private void refundOneByOne(OrderNotes copy, Bottles bottles, ReturnReason reason) {
+    private void refundOneByOne(OrderNotes copy, Bottles bottles, WithdrawalReason reason) {
         for (var wine : bottles.wines()) {
             var one =
                     new AdjustOrder(

@@ -12,7 +12,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.WireName;
@@ -401,7 +401,7 @@ public sealed interface OrderEvent extends Message {
             CustomerId customerId,
             PricedLine line,
             Instant requestedAt,
-            @Nullable ReturnReason reason)
+            @Nullable WithdrawalReason reason)
             implements OrderEvent {}
 
     /// A withdrawal has ended without a refund.

@@ -2,7 +2,7 @@ package com.winemall.order.fulfilment.withdrawal;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.ShopCalendar;
@@ -28,7 +28,6 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -92,7 +91,7 @@ class WithdrawalController {
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping("/api/orders/{id}/withdrawals")
-    OfOrder ofOrder(Caller caller, @PathVariable UUID id) {
+    Withdrawals ofOrder(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
         var period =
                 WithdrawalPeriod.of(
@@ -100,7 +99,7 @@ class WithdrawalController {
                         settings.get().law(),
                         calendar.closedDays(),
                         calendar.publicHolidays());
-        return new OfOrder(period.end(), List.copyOf(withdrawals.of(Set.of(order.id()))));
+        return new Withdrawals(period.end(), List.copyOf(withdrawals.of(Set.of(order.id()))));
     }
 
     /// @param id the order ID
@@ -130,7 +129,7 @@ class WithdrawalController {
                                                 body.quantity(),
                                                 Objects.requireNonNullElse(
                                                         body.reason(),
-                                                        ReturnReason.CHANGED_MIND))));
+                                                        WithdrawalReason.CHANGED_MIND))));
     }
 
     /// @param status the return status to filter by
@@ -167,7 +166,7 @@ class WithdrawalController {
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @PostMapping("/api/withdrawals/{id}/receipt")
-    Withdrawal takeBack(@PathVariable UUID id, @Valid @RequestBody Receipt body) {
+    Withdrawal takeBack(@PathVariable UUID id, @Valid @RequestBody WithdrawalReceipt body) {
         return done(byStaff(id, it -> it.receive(id, body.toReceipt())));
     }
 
@@ -182,7 +181,7 @@ class WithdrawalController {
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @PostMapping("/api/withdrawals/{id}/refusal")
-    Withdrawal refuse(@PathVariable UUID id, @Valid @RequestBody Refusal body) {
+    Withdrawal refuse(@PathVariable UUID id, @Valid @RequestBody WithdrawalRefusal body) {
         return done(byStaff(id, it -> it.refuse(id, body.message().strip())));
     }
 
@@ -235,8 +234,7 @@ class WithdrawalController {
     ///
     /// @param until the end of the withdrawal period; absent until delivery or pick-up is recorded
     /// @param withdrawals the order's returns
-    @Schema(name = "Withdrawals")
-    record OfOrder(@Nullable Instant until, List<Withdrawal> withdrawals) {}
+    record Withdrawals(@Nullable Instant until, List<Withdrawal> withdrawals) {}
 
     /// A request to return units of one wine.
     ///
@@ -244,14 +242,13 @@ class WithdrawalController {
     /// @param quantity the number of units to return
     /// @param reason the return reason; defaults to `CHANGED_MIND`
     record Bottles(
-            @NotNull UUID productId, @Min(1) @Max(999) int quantity, @Nullable ReturnReason reason)
+            @NotNull UUID productId, @Min(1) @Max(999) int quantity, @Nullable WithdrawalReason reason)
             implements StrictBody {}
 
     /// A request to decline a return.
     ///
     /// @param message the explanation sent to the customer
-    @Schema(name = "WithdrawalRefusal")
-    record Refusal(@NotBlank @Size(max = 500) String message) implements StrictBody {}
+    record WithdrawalRefusal(@NotBlank @Size(max = 500) String message) implements StrictBody {}
 
     /// A request to receive returned items.
     ///
@@ -261,13 +258,12 @@ class WithdrawalController {
     ///   currency
     /// @param message a message for the customer, shown on the order page and in the refund email
     /// @param reason the corrected return reason, which replaces the customer's
-    @Schema(name = "WithdrawalReceipt")
-    record Receipt(
+    record WithdrawalReceipt(
             @NotNull Boolean restock,
             @Nullable @Min(1) @Max(999) Integer quantity,
             @Nullable @Min(0) Long deduction,
             @Nullable @Size(max = 500) String message,
-            @Nullable ReturnReason reason)
+            @Nullable WithdrawalReason reason)
             implements StrictBody {
 
         Withdrawal.Receipt toReceipt() {

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.core.order.Order;
@@ -62,14 +62,14 @@ class QuoteController {
                                                 .quoteForCustomer(
                                                         lines,
                                                         Objects.requireNonNullElse(
-                                                                body.returnReason(),
-                                                                ReturnReason.CHANGED_MIND))
+                                                                body.withdrawalReason(),
+                                                                WithdrawalReason.CHANGED_MIND))
                                         : it.adjustments()
                                                 .quoteForStaff(
                                                         lines,
                                                         Boolean.TRUE.equals(
                                                                 body.besideWithdrawals()),
-                                                        body.returnReason()))
+                                                        body.withdrawalReason()))
                 .orElseThrow(() -> OrderProblem.notFound(id))
                 .map(QuoteView::of)
                 .orElseThrow(() ->
@@ -82,12 +82,12 @@ class QuoteController {
     /// @param lines the items to remove
     /// @param besideWithdrawals true if the items are separate from those in open returns; staff
     ///   only
-    /// @param returnReason the return reason to assume
+    /// @param withdrawalReason the return reason to assume
     record NewQuote(
             @NotNull @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
             @Nullable Boolean besideWithdrawals,
-            @Nullable ReturnReason returnReason)
+            @Nullable WithdrawalReason withdrawalReason)
             implements StrictBody {}
 
     /// The financial effect of removing items from an order.

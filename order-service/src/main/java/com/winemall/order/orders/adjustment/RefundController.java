@@ -2,7 +2,7 @@ package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.RefundRepository;
@@ -91,7 +91,7 @@ class RefundController {
                     only if they cost less than the reduction.
 
                     Items in open returns are refunded first, which settles those returns, unless
-                    `besideWithdrawals` is true. `returnReason` applies to all lines. By default,
+                    `besideWithdrawals` is true. `withdrawalReason` applies to all lines. By default,
                     returned items keep the customer's reason and others count as the shop's fault.
                     An `amount` that covers the lines in full also counts as the shop's fault.
 
@@ -139,7 +139,7 @@ class RefundController {
                         body.restock(),
                         body.amountFor(),
                         Boolean.TRUE.equals(body.besideWithdrawals()),
-                        body.returnReason());
+                        body.withdrawalReason());
         var outcome = batches.change(new OrderId(id), it -> it.adjustments().refund(wanted));
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Adjusted(_, var adjustment) ->
@@ -209,7 +209,7 @@ class RefundController {
     ///   `forDelivery`, the amount is spread across all wines
     /// @param forDelivery true to apply the amount to the delivery cost
     /// @param besideWithdrawals true if the items are separate from those in open returns
-    /// @param returnReason the return reason for all items. By default, items in an open return
+    /// @param withdrawalReason the return reason for all items. By default, items in an open return
     ///   keep the customer's reason, and others count as the shop's fault
     record NewRefund(
             @Nullable @Size(min = 1, max = Order.LINES_MAX)
@@ -221,7 +221,7 @@ class RefundController {
             @Nullable UUID forProductId,
             @Nullable Boolean forDelivery,
             @Nullable Boolean besideWithdrawals,
-            @Nullable ReturnReason returnReason)
+            @Nullable WithdrawalReason withdrawalReason)
             implements StrictBody {
 
         boolean namesItsSubject() {

@@ -15,7 +15,7 @@ record StaffAction(Instant at, String by, Subject subject, OrderStatus status) {
     enum Subject {
         STATUS,
         REFUND,
-        RETURN,
+        WITHDRAWAL,
         PAYMENT,
         /// Anything else, such as the address, the packing or a deadline.
         DETAILS

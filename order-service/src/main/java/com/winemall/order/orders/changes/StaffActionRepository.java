@@ -64,7 +64,7 @@ class StaffActionRepository implements OrderBatchListener {
                 .forEach(it -> subjects.put(it.id(), Subject.STATUS));
         batch.changedRefunds().forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.REFUND));
         batch.changedWithdrawals()
-                .forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.RETURN));
+                .forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.WITHDRAWAL));
         batch.changedPayments().forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.PAYMENT));
         batch.changedDisputes().forEach(it -> subjects.putIfAbsent(it.orderId(), Subject.PAYMENT));
         batch.affectedOrders().forEach(it -> subjects.putIfAbsent(it, Subject.DETAILS));

@@ -9,7 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
@@ -384,7 +384,7 @@ public final class StoredOrder {
     /// Returns the id of the withdrawal.
     public UUID announce(ProductId wine, int quantity) {
         var outcome =
-                change(it -> it.withdrawals().request(wine, quantity, ReturnReason.CHANGED_MIND));
+                change(it -> it.withdrawals().request(wine, quantity, WithdrawalReason.CHANGED_MIND));
         return ((WithdrawalRules.Outcome.Done) outcome).withdrawal().id();
     }
 

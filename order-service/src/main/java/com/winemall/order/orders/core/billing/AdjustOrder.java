@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.billing;
 
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param amountFor the item whose price is reduced by any amount beyond the lines
 /// @param besideWithdrawals whether the lines are in addition to the units that the customer is
 ///   returning
-/// @param returnReason the reason for all lines. If null, returned units keep the customer's
+/// @param withdrawalReason the reason for all lines. If null, returned units keep the customer's
 ///   reason, and the others are the shop's fault
 public record AdjustOrder(
         List<OrderLine> lines,
@@ -27,7 +27,7 @@ public record AdjustOrder(
         boolean restock,
         AmountFor amountFor,
         boolean besideWithdrawals,
-        @Nullable ReturnReason returnReason) {
+        @Nullable WithdrawalReason withdrawalReason) {
 
     public AdjustOrder {
         lines = List.copyOf(lines);

@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
@@ -35,14 +35,14 @@ public record Withdrawal(
         @Nullable Instant settledAt,
         boolean refundedInAdvance,
         long deduction,
-        ReturnReason reason) {
+        WithdrawalReason reason) {
 
     public static Withdrawal requested(
             UUID id,
             OrderId order,
             PricedLine line,
             int quantity,
-            ReturnReason reason,
+            WithdrawalReason reason,
             Instant now) {
         return new Withdrawal(
                 id,
@@ -83,7 +83,7 @@ public record Withdrawal(
     }
 
     /// @param found the reason determined by staff; null keeps the current one
-    public Withdrawal corrected(@Nullable ReturnReason found) {
+    public Withdrawal corrected(@Nullable WithdrawalReason found) {
         return new Withdrawal(
                 id,
                 orderId,
@@ -151,5 +151,5 @@ public record Withdrawal(
             long deduction,
             boolean restock,
             @Nullable String message,
-            @Nullable ReturnReason reason) {}
+            @Nullable WithdrawalReason reason) {}
 }

@@ -3,7 +3,7 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
 import com.winemall.order.orders.core.billing.Adjustment;
@@ -68,7 +68,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                             .formatted(order.billing().bottlesToKeep()));
         }
         var withdrawn = withdrawals().announcedAmong(split.removedUnits());
-        var difference = without(split, withdrawn, isCustomer ? ReturnReason.CHANGED_MIND : null);
+        var difference = without(split, withdrawn, isCustomer ? WithdrawalReason.CHANGED_MIND : null);
         if (!isPaid && difference.billAfter().total() < batch.settings.payments().chargeMin()) {
             return notPossible("The rest would cost too little to be paid. Cancel the whole order");
         }
@@ -119,7 +119,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         withdrawals()
                 .refunded(
                         withdrawn,
-                        wanted.returnReason(),
+                        wanted.withdrawalReason(),
                         order.status().hasLeft() && !wanted.restock());
         return endsWith(split)
                 ? end(split, rest, wanted)
@@ -130,7 +130,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     /// its terms, and the coupon stays used.
     private Optional<BillChange> asStaffWant(
             LineSplit split, List<Withdrawal> withdrawn, AdjustOrder wanted) {
-        var worth = without(split, withdrawn, wanted.returnReason());
+        var worth = without(split, withdrawn, wanted.withdrawalReason());
         var amount = wanted.amount();
         if (amount == null) {
             return Optional.of(worth);
@@ -142,7 +142,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     }
 
     /// Refunds units that the customer has returned.
-    Outcome refundReturned(OrderLine units, ReturnReason reason, Withdrawal.Receipt receipt) {
+    Outcome refundReturned(OrderLine units, WithdrawalReason reason, Withdrawal.Receipt receipt) {
         var obstacle = whyNotRefundable();
         if (obstacle.isPresent()) {
             return obstacle.get();
@@ -173,7 +173,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     /// returning them in addition to any open returns. Has no side effects.
     ///
     /// @return empty if the order does not have these units
-    public Optional<Quote> quoteForCustomer(List<OrderLine> lines, ReturnReason reason) {
+    public Optional<Quote> quoteForCustomer(List<OrderLine> lines, WithdrawalReason reason) {
         var announced = withdrawals().announced();
         // Bottles that are still in the shop can only be cancelled, which is the customer's choice.
         var byCustomer =
@@ -193,12 +193,12 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     ///
     /// @return empty if the order does not have these units
     public Optional<Quote> quoteForStaff(
-            List<OrderLine> lines, boolean besideWithdrawals, @Nullable ReturnReason reason) {
+            List<OrderLine> lines, boolean besideWithdrawals, @Nullable WithdrawalReason reason) {
         var payment = captured();
         return LineSplit.of(order.lines(), lines)
                 .map(it ->
                         payment != null && endsWith(it)
-                                ? ending(it, payment.rest(), reason == ReturnReason.CHANGED_MIND)
+                                ? ending(it, payment.rest(), reason == WithdrawalReason.CHANGED_MIND)
                                 : without(it, withdrawn(it, besideWithdrawals), reason))
                 .map(BillChange::quote);
     }
@@ -221,9 +221,9 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return besideWithdrawals ? List.of() : withdrawals().announcedAmong(split.removedUnits());
     }
 
-    /// @param reason the return reason, as in [AdjustOrder#returnReason]
+    /// @param reason the return reason, as in [AdjustOrder#withdrawalReason]
     private BillChange without(
-            LineSplit split, List<Withdrawal> withdrawn, @Nullable ReturnReason reason) {
+            LineSplit split, List<Withdrawal> withdrawn, @Nullable WithdrawalReason reason) {
         var units = split.removedUnits();
         var byCustomer = givenUp(withdrawn);
         if (reason != null) {
@@ -261,7 +261,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     /// An order that ends is refunded in full. Only if that is its customer's request does it go on
     /// paying the delivery that the rest of its box needs.
     private BillChange ending(LineSplit split, long rest, boolean isCustomersChoice) {
-        var worth = without(split, List.of(), isCustomersChoice ? ReturnReason.CHANGED_MIND : null);
+        var worth = without(split, List.of(), isCustomersChoice ? WithdrawalReason.CHANGED_MIND : null);
         long forBox = isCustomersChoice ? worth.billAfter().total() : 0;
         return worth.refunding(rest - forBox, new AmountFor.WholeOrder()).orElseThrow();
     }
@@ -276,7 +276,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     /// stock.
     private Outcome end(LineSplit split, long rest, AdjustOrder wanted) {
         boolean isCustomersChoice =
-                wanted.returnReason() == ReturnReason.CHANGED_MIND
+                wanted.withdrawalReason() == WithdrawalReason.CHANGED_MIND
                         && (wanted.amount() == null || wanted.amount() < rest);
         var difference = ending(split, rest, isCustomersChoice);
         var adjustment =

@@ -3,7 +3,7 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.order.orders.core.billing.AdjustOrder;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record WithdrawalRules(Order order, OrderBatch batch) {
 
-    public Outcome request(ProductId product, int quantity, ReturnReason reason) {
+    public Outcome request(ProductId product, int quantity, WithdrawalReason reason) {
         if (order.replaces() != null) {
             return new Outcome.NotPossible(
                     "This order is a replacement. Give the wine back under the order that it replaces");
@@ -121,7 +121,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     }
 
     /// @return why the receipt is refused
-    private Optional<String> refund(OrderLine units, ReturnReason reason, Receipt receipt) {
+    private Optional<String> refund(OrderLine units, WithdrawalReason reason, Receipt receipt) {
         return switch (new AdjustmentRules(order, batch).refundReturned(units, reason, receipt)) {
             case AdjustOrder.Outcome.Adjusted _, AdjustOrder.Outcome.Settled _ -> Optional.empty();
             case AdjustOrder.Outcome.NotPossible(_, var detail) -> Optional.of(detail);
@@ -205,7 +205,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     /// @param parts the result of [#announcedAmong]
     /// @param found the reason that staff have found; null keeps the customer's
     /// @param inAdvance whether staff still expect the bottles
-    void refunded(List<Withdrawal> parts, @Nullable ReturnReason found, boolean inAdvance) {
+    void refunded(List<Withdrawal> parts, @Nullable WithdrawalReason found, boolean inAdvance) {
         for (var part : parts) {
             batch.withdrawals.put(
                     splitOff(get(part.id()), part.quantity())

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.pricing.AmountFor;
@@ -124,7 +124,7 @@ class LapsingTermsTest {
         return order.change(locked ->
                         locked.adjustments()
                                 .quoteForCustomer(
-                                        List.of(new OrderLine(wine, 1)), ReturnReason.CHANGED_MIND))
+                                        List.of(new OrderLine(wine, 1)), WithdrawalReason.CHANGED_MIND))
                 .orElseThrow();
     }
 }

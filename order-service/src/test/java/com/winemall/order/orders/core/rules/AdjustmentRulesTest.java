@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -305,10 +305,10 @@ class AdjustmentRulesTest {
 
     @Test
     void a_quote_keeps_the_discount_only_for_the_shops_fault_after_the_delivery() {
-        var fault = Stream.of(ReturnReason.values()).filter(ReturnReason::isShopsFault).toList();
+        var fault = Stream.of(WithdrawalReason.values()).filter(WithdrawalReason::isShopsFault).toList();
         var delivered = withCouponMinimum().delivered();
 
-        assertThat(quote(delivered, ReturnReason.CHANGED_MIND).orElseThrow().discountLost())
+        assertThat(quote(delivered, WithdrawalReason.CHANGED_MIND).orElseThrow().discountLost())
                 .isEqualTo(750);
         for (var reason : fault) {
             assertThat(quote(delivered, reason).orElseThrow().discountLost()).isZero();
@@ -322,7 +322,7 @@ class AdjustmentRulesTest {
         var delivered = withCouponMinimum().delivered();
         delivered.announce(BAROLO, 1);
 
-        assertThat(quote(delivered, ReturnReason.CHANGED_MIND)).isEmpty();
+        assertThat(quote(delivered, WithdrawalReason.CHANGED_MIND)).isEmpty();
     }
 
     private static StoredOrder withCouponMinimum() {
@@ -334,7 +334,7 @@ class AdjustmentRulesTest {
                 StoredOrder.barolo(1, 20_000));
     }
 
-    private static Optional<Quote> quote(StoredOrder stored, ReturnReason reason) {
+    private static Optional<Quote> quote(StoredOrder stored, WithdrawalReason reason) {
         var barolo = List.of(new OrderLine(BAROLO, 1));
         return stored.change(order -> order.adjustments().quoteForCustomer(barolo, reason));
     }

@@ -14,7 +14,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
@@ -99,7 +99,7 @@ class AmountOwedTest {
         "CHANGED_MIND, 10000, 60000, true"
     })
     void only_a_change_of_mind_costs_the_remaining_bottles_their_coupon(
-            ReturnReason reason, long refund, Long withheld, boolean couponLapses) {
+            WithdrawalReason reason, long refund, Long withheld, boolean couponLapses) {
         var it = threeBottlesWithThirtyPercentOff();
         it.then(locked -> locked.withdrawals().request(ALMAVIVA, 1, reason));
 
@@ -278,7 +278,7 @@ class AmountOwedTest {
     @ParameterizedTest
     @CsvSource({"CHANGED_MIND, 57000", "DAMAGED, 60000"})
     void staff_state_whose_request_it_is_that_an_added_order_ends(
-            ReturnReason reason, long refund) {
+            WithdrawalReason reason, long refund) {
         buy(1, 60_000);
         var added = buy(1, 60_000);
         var wanted =

@@ -526,7 +526,7 @@ class FulfilmentRulesTest {
     }
 
     @Test
-    void a_delivery_that_was_recorded_by_mistake_is_withdrawn_with_its_deadline_for_returns() {
+    void a_delivery_that_was_recorded_by_mistake_is_withdrawn_with_its_deadline_for_withdrawals() {
         var it = anOrder(TO_ADDRESS).delivered();
 
         does(it, locked -> locked.shipping().withdrawDelivery());

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.order.orders.core.StoredOrder;
@@ -37,7 +37,7 @@ class WithdrawalEventsTest {
                                 CUSTOMER,
                                 ONE_BOTTLE,
                                 NOON,
-                                ReturnReason.CHANGED_MIND));
+                                WithdrawalReason.CHANGED_MIND));
 
         stored.then(it -> it.withdrawals().refuse(id, "It was opened."));
 
@@ -64,7 +64,7 @@ class WithdrawalEventsTest {
     }
 
     private UUID withdraw() {
-        stored.then(it -> it.withdrawals().request(ALMAVIVA, 1, ReturnReason.CHANGED_MIND));
+        stored.then(it -> it.withdrawals().request(ALMAVIVA, 1, WithdrawalReason.CHANGED_MIND));
         return stored.batch.changedWithdrawals().getFirst().id();
     }
 }

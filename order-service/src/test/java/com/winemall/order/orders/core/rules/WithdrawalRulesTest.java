@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReducedLine;
-import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.orders.core.StoredOrder;
@@ -151,7 +151,7 @@ class WithdrawalRulesTest {
         Outcome late =
                 it.at(day(10))
                         .change(locked ->
-                                locked.withdrawals().request(BAROLO, 1, ReturnReason.DAMAGED));
+                                locked.withdrawals().request(BAROLO, 1, WithdrawalReason.DAMAGED));
         assertThat(late)
                 .isEqualTo(
                         new Outcome.NotPossible(
@@ -177,7 +177,7 @@ class WithdrawalRulesTest {
 
         var outcome =
                 order.change(locked ->
-                        locked.withdrawals().request(ALMAVIVA, 2, ReturnReason.CHANGED_MIND));
+                        locked.withdrawals().request(ALMAVIVA, 2, WithdrawalReason.CHANGED_MIND));
 
         assertThat(outcome).isInstanceOf(WithdrawalRules.Outcome.NotPossible.class);
         order.assertUnchanged();

@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
-import type { ReturnReason, Withdrawal } from "../../common/api";
+import type { WithdrawalReason, Withdrawal } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
 import { money } from "../../common/format";
-import { ReturnReasonField } from "../../common/ReturnReasonField";
+import { WithdrawalReasonField } from "../../common/WithdrawalReasonField";
 import { call } from "../../common/session";
 import { useQuote } from "../../common/useQuote";
 import { CustomerMessage, Head, Table } from "../Board";
@@ -16,11 +16,11 @@ import { may } from "../staff";
 import { text } from "../text";
 import { lineTitleOf } from "./lineTitles";
 import { winesOf } from "./OrdersPage";
-import { RefuseReturn } from "./RefuseReturn";
+import { RefuseWithdrawal } from "./RefuseWithdrawal";
 import { RestockChoice } from "./RestockChoice";
 
 /** Lists the returns of an order, so that staff see them before they refund anything. */
-export function Returns({
+export function Withdrawals({
   withdrawals,
   reload,
 }: {
@@ -29,17 +29,17 @@ export function Returns({
 }) {
   if (withdrawals.length === 0) return null;
   return (
-    <Section title={text.areas.returns}>
-      <Table label={text.areas.returns}>
+    <Section title={text.areas.withdrawals}>
+      <Table label={text.areas.withdrawals}>
         <Head titles={[text.wine, text.state, text.action, text.since]} />
         <tbody>
           {withdrawals.map((it) => (
             <tr key={it.id}>
               <td>{winesOf({ lines: [it] })}</td>
               <td>
-                <ReturnState of={it} />
+                <WithdrawalState of={it} />
               </td>
-              <td>{may("returns") && <ReturnActions of={it} done={reload} />}</td>
+              <td>{may("withdrawals") && <WithdrawalActions of={it} done={reload} />}</td>
               <td>
                 <Since at={it.requestedAt} />
               </td>
@@ -53,23 +53,23 @@ export function Returns({
 
 const isAwaited = (it: Withdrawal) => it.status === "REQUESTED" || it.refundedInAdvance;
 
-export const ReturnState = ({ of: it }: { of: Withdrawal }) => (
+export const WithdrawalState = ({ of: it }: { of: Withdrawal }) => (
   <>
     <span class={`badge ${isAwaited(it) ? "warning" : "ended"}`}>
-      {it.refundedInAdvance ? text.refundedInAdvance : text.returnStates[it.status]}
+      {it.refundedInAdvance ? text.refundedInAdvance : text.withdrawalStates[it.status]}
     </span>
-    <div class="soft">{text.returnReasons[it.reason]}</div>
+    <div class="soft">{text.withdrawalReasons[it.reason]}</div>
     {it.deduction > 0 && <div class="soft">{text.deducted({ amount: money(it.deduction) })}</div>}
   </>
 );
 
 type Props = { of: Withdrawal; done: (received: Withdrawal) => unknown };
 
-export const ReturnActions = (props: Props) =>
+export const WithdrawalActions = (props: Props) =>
   isAwaited(props.of) ? (
     <div class="row">
       <ReceiptButton {...props} />
-      {props.of.refundedInAdvance ? <StopWaiting {...props} /> : <RefuseReturn {...props} />}
+      {props.of.refundedInAdvance ? <StopWaiting {...props} /> : <RefuseWithdrawal {...props} />}
     </div>
   ) : null;
 
@@ -133,14 +133,14 @@ function ReceiptButton({ of: it, done }: Props) {
       <RestockChoice />
       {!it.refundedInAdvance && (
         <>
-          <ReturnReasonField
-            label={text.whyReturned}
-            hint={text.whyReturnedHint}
-            names={text.returnReasons}
+          <WithdrawalReasonField
+            label={text.whyWithdrawn}
+            hint={text.whyWithdrawnHint}
+            names={text.withdrawalReasons}
             value={reason}
             onChange={setReason}
           />
-          {isOpen && <ReceiptQuote of={it} quantity={Number(typed)} returnReason={reason} />}
+          {isOpen && <ReceiptQuote of={it} quantity={Number(typed)} withdrawalReason={reason} />}
           <MoneyField name="deduction" label={text.deduction} hint={text.deductionHint} />
           <CustomerMessage />
         </>
@@ -149,15 +149,15 @@ function ReceiptButton({ of: it, done }: Props) {
   );
 }
 
-type QuoteProps = { of: Withdrawal; quantity: number; returnReason: ReturnReason };
+type QuoteProps = { of: Withdrawal; quantity: number; withdrawalReason: WithdrawalReason };
 
 /** Shows what receiving these units for this reason would refund. */
-function ReceiptQuote({ of: it, quantity, returnReason }: QuoteProps) {
+function ReceiptQuote({ of: it, quantity, withdrawalReason }: QuoteProps) {
   const isValid = Number.isInteger(quantity) && quantity >= 1 && quantity <= it.quantity;
   const lines = [{ productId: it.productId, quantity }];
   const { quote, problem } = useQuote(
     { id: it.orderId },
-    isValid ? { lines, returnReason } : undefined,
+    isValid ? { lines, withdrawalReason } : undefined,
   );
   const repriced = quote ? quote.discountLost + quote.deliveryCostAdded : 0;
   return (

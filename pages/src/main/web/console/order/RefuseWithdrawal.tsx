@@ -8,10 +8,10 @@ import { text } from "../text";
 type Props = { of: Withdrawal; done: (ended: Withdrawal) => unknown };
 
 /** Ends a return without a refund, and tells the customer why. */
-export const RefuseReturn = ({ of: { id }, done }: Props) => (
+export const RefuseWithdrawal = ({ of: { id }, done }: Props) => (
   <ConfirmButton
-    label={text.refuseReturn}
-    title={text.refuseReturnTitle}
+    label={text.refuseWithdrawal}
+    title={text.refuseWithdrawalTitle}
     keep={text.keep}
     action={async (body: Fields<"message">) =>
       done(await call("POST", apiPath("/api/withdrawals/{id}/refusal", { id }), { body }))

@@ -4,11 +4,11 @@ import { Since } from "../Since";
 import { text } from "../text";
 import { Board } from "../Board";
 import { OrderLink, winesOf } from "./OrdersPage";
-import { ReturnActions, ReturnState } from "./Returns";
+import { WithdrawalActions, WithdrawalState } from "./Withdrawals";
 
 /** Lists the wine that customers are returning. */
-export const ReturnsPage = () => (
-  <Board title={text.areas.returns}>
+export const WithdrawalsPage = () => (
+  <Board title={text.areas.withdrawals}>
     <Rows
       title={text.toTakeBack}
       path={apiPath("/api/withdrawals", { awaited: true, size: 50 })}
@@ -21,8 +21,8 @@ export const ReturnsPage = () => (
           cell: ({ requestedAt }) => <Since at={requestedAt} />,
           isAmount: true,
         },
-        { title: text.state, cell: (row) => <ReturnState of={row} /> },
-        { title: text.action, cell: (row, update) => <ReturnActions of={row} done={update} /> },
+        { title: text.state, cell: (row) => <WithdrawalState of={row} /> },
+        { title: text.action, cell: (row, update) => <WithdrawalActions of={row} done={update} /> },
       ]}
       none={text.nothingToTakeBack}
       isPaged

@@ -1,17 +1,17 @@
 import { useId } from "preact/hooks";
-import type { ReturnReason } from "./api";
+import type { WithdrawalReason } from "./api";
 
 type Props<Value> = {
   label: string;
   hint?: string;
   /** The text of each option. The key "" stands for no reason. */
-  names: Record<ReturnReason, string> & { ""?: string };
+  names: Record<WithdrawalReason, string> & { ""?: string };
   value: Value;
   onChange: (value: Value) => void;
 };
 
 /** Asks why wine is returned, which decides whether the rest of the order keeps its terms. */
-export function ReturnReasonField<Value extends ReturnReason | "">({
+export function WithdrawalReasonField<Value extends WithdrawalReason | "">({
   label,
   hint,
   names,

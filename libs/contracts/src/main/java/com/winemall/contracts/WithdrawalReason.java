@@ -1,7 +1,7 @@
 package com.winemall.contracts;
 
-/// The customer's reason for a return.
-public enum ReturnReason {
+/// The customer's reason for a withdrawal.
+public enum WithdrawalReason {
     CHANGED_MIND,
     /// The bottle broke or leaked.
     DAMAGED,
