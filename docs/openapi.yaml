@@ -8316,7 +8316,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Quote"
+                $ref: "#/components/schemas/QuoteView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -9450,7 +9450,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageOfSecondPayment"
+                $ref: "#/components/schemas/PageOfSecondPaymentView"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -18801,7 +18801,7 @@ components:
       - created
       - duplicates
       - incomplete
-    Conditions:
+    AgreedConditions:
       type: object
       description: "The delivery, VAT and return conditions that apply to an order."
       properties:
@@ -22493,7 +22493,7 @@ components:
           type: string
           format: date-time
           description: When the discrepancy was detected.
-        id:
+        orderId:
           type: string
           format: uuid
           description: The order ID.
@@ -22514,7 +22514,7 @@ components:
           type: integer
           format: int64
           description: "The amount recorded by the provider, in minor units."
-        providerReference:
+        reference:
           type: string
           description: The provider's payment ID.
         providerStatus:
@@ -22541,7 +22541,7 @@ components:
       - acknowledged
       - amount
       - foundAt
-      - id
+      - orderId
       - kind
       - providerAmount
       - providerStatus
@@ -24842,7 +24842,7 @@ components:
           type: string
           description: The internal cancellation note; staff only.
         conditions:
-          $ref: "#/components/schemas/Conditions"
+          $ref: "#/components/schemas/AgreedConditions"
           description: The conditions in force when the order was placed; may be absent
             from the response that creates the order.
         confirmedAge:
@@ -24974,7 +24974,7 @@ components:
           format: uuid
           description: "The original order's ID, if this is a free replacement."
         shipment:
-          $ref: "#/components/schemas/Shipment"
+          $ref: "#/components/schemas/ShipmentView"
           description: "The carrier and tracking details, once shipped."
         status:
           type: string
@@ -25794,7 +25794,7 @@ components:
       required:
       - content
       - page
-    PageOfSecondPayment:
+    PageOfSecondPaymentView:
       type: object
       description: One page of a paginated list.
       properties:
@@ -25802,7 +25802,7 @@ components:
           type: array
           description: The items on this page.
           items:
-            $ref: "#/components/schemas/SecondPayment"
+            $ref: "#/components/schemas/SecondPaymentView"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.
@@ -27600,7 +27600,7 @@ components:
       required:
       - provider
       - state
-    Quote:
+    QuoteView:
       type: object
       description: The financial effect of removing items from an order.
       properties:
@@ -28893,7 +28893,7 @@ components:
           description: The start of the second.
       required:
       - at
-    SecondPayment:
+    SecondPaymentView:
       type: object
       description: A duplicate online charge for an order paid at pick-up or by bank
         transfer.
@@ -29089,7 +29089,7 @@ components:
       - quantity
       - taken
       - requested
-    Shipment:
+    ShipmentView:
       type: object
       description: An order's shipment.
       properties:

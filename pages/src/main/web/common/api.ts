@@ -27,7 +27,7 @@ export type TimelineEntry = Api["TimelineEntry"];
 
 export type Fulfilment = Api["Fulfilment"];
 export type Address = NonNullable<Fulfilment["address"]>;
-export type Shipment = Api["Shipment"];
+export type Shipment = Api["ShipmentView"];
 export type FulfilmentTypes = Api["Offered"];
 export type Store = Api["Store"];
 
@@ -35,7 +35,7 @@ export type PaymentMethod = Api["OrderPaymentMethods"]["methods"][number]["metho
 export type PaymentSession = Api["PaymentSession"];
 export type Refund = Api["RefundView"];
 export type RefundState = Refund["state"];
-export type Quote = Api["Quote"];
+export type Quote = Api["QuoteView"];
 export type Withdrawal = Api["Withdrawal"];
 export type WithdrawalReason = Withdrawal["reason"];
 export type Withdrawals = Api["Withdrawals"];

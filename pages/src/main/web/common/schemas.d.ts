@@ -1570,7 +1570,7 @@ export interface components {
             duplicates: number;
             incomplete: number;
         };
-        Conditions: {
+        AgreedConditions: {
             deliveryCost: number;
             deliveryFreeFrom?: number;
             export?: boolean;
@@ -2415,10 +2415,10 @@ export interface components {
             acknowledged: boolean;
             amount: number;
             foundAt: string;
-            id: string;
+            orderId: string;
             kind: "UNKNOWN_HERE" | "MONEY_MISSING" | "MONEY_RETURNED" | "MONEY_LEFT" | "AMOUNT_DIFFERS" | "CURRENCY_DIFFERS";
             providerAmount: number;
-            providerReference?: string;
+            reference?: string;
             providerStatus: "NONE" | "AUTHORIZED" | "CAPTURED" | "RETURNED";
             status?: "AUTHORIZING" | "FAILED" | "AUTHORIZED" | "CAPTURING" | "CAPTURED" | "RETURNING" | "RETURNED";
         };
@@ -2916,7 +2916,7 @@ export interface components {
             boxId?: string;
             cancellationMessage?: string;
             cancellationNote?: string;
-            conditions?: components["schemas"]["Conditions"];
+            conditions?: components["schemas"]["AgreedConditions"];
             confirmedAge?: number;
             contentsChangedAt?: string;
             couponCode?: string;
@@ -2943,7 +2943,7 @@ export interface components {
             reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             refunded?: boolean;
             replaces?: string;
-            shipment?: components["schemas"]["Shipment"];
+            shipment?: components["schemas"]["ShipmentView"];
             status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             subtotal: number;
             termsVersion?: string;
@@ -3141,8 +3141,8 @@ export interface components {
             content: components["schemas"]["SagaView"][];
             page: components["schemas"]["Page"];
         };
-        PageOfSecondPayment: {
-            content: components["schemas"]["SecondPayment"][];
+        PageOfSecondPaymentView: {
+            content: components["schemas"]["SecondPaymentView"][];
             page: components["schemas"]["Page"];
         };
         PageOfSettingsChange: {
@@ -3539,7 +3539,7 @@ export interface components {
             provider: string;
             state: "WORKS" | "NOT_SET_UP" | "KEY_REFUSED" | "NO_ANSWER";
         };
-        Quote: {
+        QuoteView: {
             deliveryCostAdded: number;
             discountLost: number;
             refund: number;
@@ -3827,7 +3827,7 @@ export interface components {
         } & {
             [key: string]: number;
         };
-        SecondPayment: {
+        SecondPaymentView: {
             amount: number;
             foundAt: string;
             orderId: string;
@@ -3871,7 +3871,7 @@ export interface components {
             taken: number;
             requested: number;
         };
-        Shipment: {
+        ShipmentView: {
             carrier: string;
             parcels: components["schemas"]["Parcel"][];
             trackingNumber: string;
@@ -7703,7 +7703,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["Quote"];
+                    "application/json": components["schemas"]["QuoteView"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -8128,7 +8128,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["PageOfSecondPayment"];
+                    "application/json": components["schemas"]["PageOfSecondPaymentView"];
                 };
             };
             default: components["responses"]["Problem"];

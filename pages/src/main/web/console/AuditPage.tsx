@@ -17,7 +17,7 @@ import { text } from "./text";
 import { ReleaseCounters } from "./release/Counters";
 
 const differenceColumns: Column<PaymentDifference>[] = [
-  { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
+  { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
   { title: text.whatToDo, cell: ({ kind }) => text.differenceKinds[kind] },
   { title: text.here, cell: ({ amount }) => money(amount), isAmount: true },
   { title: text.atProvider, cell: ({ providerAmount }) => money(providerAmount), isAmount: true },
@@ -105,7 +105,7 @@ export function AuditPage() {
       <Rows
         title={text.differences}
         path={apiPath("/api/payments/differences", { size: 20 })}
-        idOf={({ id }) => id}
+        idOf={({ orderId }) => orderId}
         columns={differenceColumns}
         none={text.noDifferences}
         isPaged

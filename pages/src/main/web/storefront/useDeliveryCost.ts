@@ -3,7 +3,7 @@ import type { Api, FulfilmentTypes } from "../common/api";
 import { money } from "../common/format";
 import { useLoaded } from "../common/useLoaded";
 
-export const costOfDelivery = (offered: FulfilmentTypes | Api["Conditions"], subtotal: number) =>
+export const costOfDelivery = (offered: FulfilmentTypes | Api["AgreedConditions"], subtotal: number) =>
   subtotal < (offered.deliveryFreeFrom ?? Infinity) ? (offered.deliveryCost ?? 0) : 0;
 
 /**

@@ -909,7 +909,7 @@ create table payment_difference (
     kind            text        not null,
     status          text,
     amount          bigint      not null,
-    provider_money  text        not null,
+    provider_status text        not null,
     provider_amount bigint      not null,
     reference       text,       -- the provider's id of a payment that is unknown here
     acknowledged    boolean     not null default false,

@@ -236,6 +236,6 @@ class FulfilmentController {
     /// @param address the new delivery address
     /// @param note the delivery instructions; omit to remove them
     record AddressChange(
-            @NotNull @Valid NewFulfilment.Address address,
+            @NotNull @Valid NewFulfilment.NewAddress address,
             @Nullable @Size(max = NewFulfilment.NOTE_MAX) String note) {}
 }

@@ -1,7 +1,6 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 
@@ -9,7 +8,7 @@ import java.util.List;
 public interface SecondPaymentRepository {
 
     /// Lists those that are not refunded first, and then the newest.
-    List<Listed> list(long offset, int size);
+    List<SecondPaymentView> list(long offset, int size);
 
     long count();
 
@@ -20,8 +19,7 @@ public interface SecondPaymentRepository {
     /// @param state the status of the automatic refund. `FAILED` means that staff must refund the
     ///   charge at the provider
     /// @param foundAt when the charge was detected
-    @Schema(name = "SecondPayment")
-    record Listed(OrderId orderId, long amount, State state, Instant foundAt) {}
+    record SecondPaymentView(OrderId orderId, long amount, State state, Instant foundAt) {}
 
     enum State {
         REFUNDING,

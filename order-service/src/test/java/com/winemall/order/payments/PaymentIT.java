@@ -647,7 +647,7 @@ class PaymentIT {
         return support.get("/api/payments/differences?size=100")
                 .at("/content")
                 .valueStream()
-                .map(it -> it.get("id").asString() + " " + it.get("kind").asString())
+                .map(it -> it.get("orderId").asString() + " " + it.get("kind").asString())
                 .collect(Collectors.joining(", "));
     }
 

@@ -138,7 +138,7 @@ final class SystemFaults {
                                 """);
         var difference =
                 Map.of(
-                        "id",
+                        "orderId",
                         UUID.randomUUID(),
                         "kind",
                         "MONEY_RETURNED",

@@ -161,5 +161,5 @@ class AddressController {
     ///
     /// @param addresses the matching addresses, at most 10
     /// @param total the total number of matches, which can exceed the number returned
-    record FoundAddresses(List<AddressSearch.Match> addresses, int total) {}
+    record FoundAddresses(List<AddressSearch.FoundAddress> addresses, int total) {}
 }

@@ -1,6 +1,5 @@
 package com.winemall.order.fulfilment.address;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,7 @@ interface AddressSearch {
 
         /// @param addresses the best matches; empty if there are none
         /// @param total the total number of matches
-        record Found(List<Match> addresses, int total) implements Answer {}
+        record Found(List<FoundAddress> addresses, int total) implements Answer {}
 
         /// The directory refuses the query, for example because it names a whole province or has
         /// only digits.
@@ -31,7 +30,6 @@ interface AddressSearch {
     /// @param line1 the street address in the format that local carriers use
     /// @param latin the address in Latin script
     /// @param landLot the land-lot form of the address
-    @Schema(name = "FoundAddress")
-    record Match(
+    record FoundAddress(
             String postalCode, String line1, @Nullable String latin, @Nullable String landLot) {}
 }

@@ -88,7 +88,7 @@ class JusoAddressClient implements AddressSearch {
                 results.path("juso")
                         .valueStream()
                         .map(it ->
-                                new Match(
+                                new FoundAddress(
                                         it.required("zipNo").asString(),
                                         it.required("roadAddr").asString(),
                                         it.path("engAddr").asString(null),

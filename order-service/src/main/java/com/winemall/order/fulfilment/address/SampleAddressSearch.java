@@ -13,14 +13,14 @@ class SampleAddressSearch implements AddressSearch {
 
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
-    private static final List<Match> SAMPLES =
+    private static final List<FoundAddress> SAMPLES =
             List.of(
-                    new Match(
+                    new FoundAddress(
                             "04524",
                             "서울특별시 중구 세종대로 110 (태평로1가)",
                             "110 Sejong-daero, Jung-gu, Seoul",
                             "서울특별시 중구 태평로1가 31 서울특별시청"),
-                    new Match(
+                    new FoundAddress(
                             "30128",
                             "세종특별자치시 정부2청사로 13 (나성동)",
                             "13 Jeongbu 2cheongsa-ro, Sejong-si",
@@ -37,7 +37,7 @@ class SampleAddressSearch implements AddressSearch {
         return new Answer.Found(found, found.size());
     }
 
-    private static boolean has(Match address, String words) {
+    private static boolean has(FoundAddress address, String words) {
         var text =
                 String.join(
                         " ",

@@ -12,7 +12,6 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -101,7 +100,6 @@ class QuoteController {
     ///   threshold, in minor units of the shop's currency
     /// @param shortfall the cost of the remaining items beyond the amount paid, in minor units of
     ///   the shop's currency. If it is positive, the customer cannot cancel the items
-    @Schema(name = "Quote")
     record QuoteView(
             long refund, long total, long discountLost, long deliveryCostAdded, long shortfall) {
 

@@ -5,7 +5,6 @@ import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.starter.web.Caller;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -36,7 +35,7 @@ public record RefundView(
         @Nullable String settlement,
         @Nullable String reason,
         @Nullable String message,
-        List<LineView> lines,
+        List<RefundLine> lines,
         Instant requestedAt,
         @Nullable Instant refundedAt) {
 
@@ -84,10 +83,10 @@ public record RefundView(
         return adjustment == null || adjustment.delivery() == 0 ? null : adjustment.delivery();
     }
 
-    private static List<LineView> linesOf(Adjustment adjustment) {
+    private static List<RefundLine> linesOf(Adjustment adjustment) {
         return adjustment.removed().stream()
                 .map(line ->
-                        new LineView(
+                        new RefundLine(
                                 line.productId(),
                                 line.title() == null ? null : line.title().en(),
                                 line.quantity()))
@@ -105,6 +104,5 @@ public record RefundView(
     /// @param productId the product ID
     /// @param name the wine's name
     /// @param quantity the number of units refunded
-    @Schema(name = "RefundLine")
-    public record LineView(ProductId productId, @Nullable String name, int quantity) {}
+    public record RefundLine(ProductId productId, @Nullable String name, int quantity) {}
 }

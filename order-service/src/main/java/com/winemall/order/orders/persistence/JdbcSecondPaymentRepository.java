@@ -44,7 +44,7 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
 
     /// The order's own payment is due until the provider has answered the refund.
     @Override
-    public List<Listed> list(long offset, int size) {
+    public List<SecondPaymentView> list(long offset, int size) {
         return jdbc.sql(
                         """
                         select order_id, second_payment.amount, found_at,
@@ -57,7 +57,7 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
                                 .formatted(LISTED))
                 .param("offset", offset)
                 .param("size", size)
-                .query(RecordMapper.of(Listed.class))
+                .query(RecordMapper.of(SecondPaymentView.class))
                 .list();
     }
 

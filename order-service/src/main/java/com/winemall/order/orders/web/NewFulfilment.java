@@ -7,7 +7,6 @@ import com.winemall.settings.PostalCodeFormat;
 import com.winemall.settings.Tariff;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record NewFulfilment(
         @NotNull Fulfilment.Type type,
         @Nullable UUID storeId,
-        @Nullable @Valid Address address,
+        @Nullable @Valid NewAddress address,
         @Nullable @Size(max = NewFulfilment.NOTE_MAX) String note) {
 
     public static final int NOTE_MAX = 200;
@@ -101,8 +100,7 @@ public record NewFulfilment(
     /// @param line2 the second address line
     /// @param town the town or city; absent where it is part of the first line, as in Korea
     /// @param country the ISO 3166-1 alpha-2 country code; defaults to the shop's country
-    @Schema(name = "NewAddress")
-    public record Address(
+    public record NewAddress(
             @NotBlank @Size(max = 100) String recipient,
             @NotBlank @Size(max = 40) String phone,
             @Nullable @Size(max = 20) String postalCode,

@@ -22,7 +22,6 @@ import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Conditions;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.starter.web.Caller;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -224,7 +223,6 @@ public record OrderView(
     /// @param carrier the carrier name
     /// @param trackingNumber the first parcel's tracking number
     /// @param parcels all parcels in the shipment
-    @Schema(name = "Shipment")
     public record ShipmentView(String carrier, String trackingNumber, List<Parcel> parcels) {
 
         static @Nullable ShipmentView of(@Nullable Shipment shipment) {
@@ -306,7 +304,6 @@ public record OrderView(
     ///   is paid
     /// @param export true for a VAT-exempt export; otherwise absent
     /// @param withdrawalDays the return period, in days
-    @Schema(name = "Conditions")
     public record AgreedConditions(
             long deliveryCost,
             @Nullable Long deliveryFreeFrom,

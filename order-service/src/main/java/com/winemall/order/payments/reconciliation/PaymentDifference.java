@@ -1,6 +1,5 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
@@ -19,17 +18,17 @@ import org.jspecify.annotations.Nullable;
 ///   should not
 /// @param status the payment status in the shop; absent if the shop has no payment for the order
 /// @param amount the amount recorded by the shop, in minor units of the shop's currency
-/// @param providerMoney the payment status at the provider
+/// @param providerStatus the payment status at the provider
 /// @param providerAmount the amount recorded by the provider, in minor units
 /// @param reference the provider's payment ID
 record PaymentDifference(
-        @JsonProperty("id") OrderId orderId,
+        OrderId orderId,
         Kind kind,
         @Nullable PaymentStatus status,
         long amount,
-        @JsonProperty("providerStatus") Money providerMoney,
+        Money providerStatus,
         long providerAmount,
-        @JsonProperty("providerReference") @Nullable String reference) {
+        @Nullable String reference) {
 
     /// What is wrong. The console says what to do about it.
     enum Kind {
@@ -156,9 +155,9 @@ record PaymentDifference(
                         ? "no payment"
                         : "a payment of %d that is %s".formatted(amount, status);
         var theirs =
-                providerMoney == Money.NONE
+                providerStatus == Money.NONE
                         ? "no money"
-                        : "%d as %s".formatted(providerAmount, providerMoney);
+                        : "%d as %s".formatted(providerAmount, providerStatus);
         return "%s has %s in the shop, and the provider has %s".formatted(orderId, ours, theirs);
     }
 }

@@ -29,7 +29,7 @@ class PaymentDifferenceRepository {
 
     private static final String SELECT =
             """
-            select order_id, kind, status, amount, provider_money, provider_amount, reference, found_at,
+            select order_id, kind, status, amount, provider_status, provider_amount, reference, found_at,
                    acknowledged
             from payment_difference
             """;
@@ -64,7 +64,7 @@ class PaymentDifferenceRepository {
         jdbc.sql(
                         """
                         insert into payment_difference (
-                            order_id, kind, status, amount, provider_money, provider_amount, reference,
+                            order_id, kind, status, amount, provider_status, provider_amount, reference,
                             found_at)
                         select order_id, kind, status, amount, money, provider_amount, reference, :now
                         from unnest(:orders::uuid[], :kinds::text[], :statuses::text[],
@@ -75,7 +75,7 @@ class PaymentDifferenceRepository {
                         set kind = excluded.kind,
                             status = excluded.status,
                             amount = excluded.amount,
-                            provider_money = excluded.provider_money,
+                            provider_status = excluded.provider_status,
                             provider_amount = excluded.provider_amount,
                             reference = coalesce(excluded.reference, payment_difference.reference)
                         """)
@@ -84,7 +84,7 @@ class PaymentDifferenceRepository {
                 .param("kinds", texts(found, PaymentDifference::kind))
                 .param("statuses", texts(found, PaymentDifference::status))
                 .param("amounts", longs(found, PaymentDifference::amount))
-                .param("monies", texts(found, PaymentDifference::providerMoney))
+                .param("monies", texts(found, PaymentDifference::providerStatus))
                 .param("provider_amounts", longs(found, PaymentDifference::providerAmount))
                 .param("references", texts(found, PaymentDifference::reference))
                 .update();

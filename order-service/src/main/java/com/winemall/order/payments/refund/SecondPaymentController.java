@@ -28,7 +28,7 @@ class SecondPaymentController {
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/payments/second-payments")
-    PageOf<SecondPaymentRepository.Listed> list(@Valid Paging paging) {
+    PageOf<SecondPaymentRepository.SecondPaymentView> list(@Valid Paging paging) {
         paging.refuseAfter();
         return PageOf.of(payments.list(paging.offset(), paging.size()), paging, payments::count);
     }

@@ -36,7 +36,7 @@ class JusoAddressClientTest {
         var answer = search(PATIENT).find("Select 정부2청사로=13&a%");
 
         var match =
-                new AddressSearch.Match(
+                new AddressSearch.FoundAddress(
                         "30128", "정부2청사로 13 (나성동)", "13 Jeongbu 2cheongsa-ro", "나성동 772");
         assertThat(answer).isEqualTo(new Answer.Found(List.of(match), 12));
         assertThat(juso.requests().getFirst().query())

@@ -42,7 +42,7 @@ class NewFulfilmentTest {
                         List.of(),
                         Tariff.flat(0, null, List.of()));
         var address =
-                new NewFulfilment.Address(
+                new NewFulfilment.NewAddress(
                         "Kim", "010-1234-5678", "04524", "Seoul", null, null, "KR");
 
         assertThatThrownBy(() ->
@@ -58,7 +58,7 @@ class NewFulfilmentTest {
     @Test
     void the_country_is_the_shops_and_a_post_code_is_needed_where_there_are_any() {
         var address =
-                new NewFulfilment.Address(
+                new NewFulfilment.NewAddress(
                         "Chan", "2123 4567", null, "1 Queen's Road", null, null, null);
 
         assertThat(address.delivery(" ", FLAT, "HK", ""))
@@ -78,7 +78,7 @@ class NewFulfilmentTest {
         "FR, +1 201-555-0123"
     })
     void a_phone_number_is_dialled_at_the_address_or_at_the_shop(String country, String phone) {
-        var address = new NewFulfilment.Address("Kim", phone, "63 122", "1", null, null, country);
+        var address = new NewFulfilment.NewAddress("Kim", phone, "63 122", "1", null, null, country);
 
         assertThat(address.delivery(null, FLAT, "KR", "").address())
                 .isEqualTo(new Fulfilment.Address("Kim", phone, "63122", "1", null, country));
@@ -87,7 +87,7 @@ class NewFulfilmentTest {
     @ParameterizedTest
     @CsvSource({"none, x", "010, 0452", "010-1234, 045244", "+999 1234 5678, SW1A 1AA"})
     void a_wrong_phone_number_and_a_wrong_post_code_are_both_named(String phone, String code) {
-        var address = new NewFulfilment.Address("Kim", phone, code, "Seoul", null, null, null);
+        var address = new NewFulfilment.NewAddress("Kim", phone, code, "Seoul", null, null, null);
 
         var refusal =
                 catchThrowableOfType(
@@ -130,8 +130,8 @@ class NewFulfilmentTest {
                 .isEmpty();
     }
 
-    private static NewFulfilment.Address in(String country, String postalCode) {
-        return new NewFulfilment.Address(
+    private static NewFulfilment.NewAddress in(String country, String postalCode) {
+        return new NewFulfilment.NewAddress(
                 "Kim", "010-1234-5678", postalCode, "1 Main Street", null, "Town", country);
     }
 }
