@@ -144,8 +144,8 @@ channels:
     messages:
       OrderCompleted:
         $ref: "#/components/messages/OrderCompleted"
-      OrderAwaitingStock:
-        $ref: "#/components/messages/OrderAwaitingStock"
+      OrderBackordered:
+        $ref: "#/components/messages/OrderBackordered"
       OrderStockCommitted:
         $ref: "#/components/messages/OrderStockCommitted"
       OrderStockReduced:
@@ -289,8 +289,8 @@ channels:
         $ref: "#/components/messages/StockReserved"
       StockRejected:
         $ref: "#/components/messages/StockRejected"
-      StockAwaited:
-        $ref: "#/components/messages/StockAwaited"
+      StockBackordered:
+        $ref: "#/components/messages/StockBackordered"
       StockCommitted:
         $ref: "#/components/messages/StockCommitted"
       StockReduced:
@@ -668,7 +668,7 @@ operations:
     messages:
       - $ref: "#/channels/orchestrator.replies/messages/StockReserved"
       - $ref: "#/channels/orchestrator.replies/messages/StockRejected"
-      - $ref: "#/channels/orchestrator.replies/messages/StockAwaited"
+      - $ref: "#/channels/orchestrator.replies/messages/StockBackordered"
       - $ref: "#/channels/orchestrator.replies/messages/StockCommitted"
       - $ref: "#/channels/orchestrator.replies/messages/StockReduced"
       - $ref: "#/channels/orchestrator.replies/messages/StockLost"
@@ -834,7 +834,7 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             couponCode: K7QW-3MXP-9TRE
-            whenOutOfStock: RESERVE
+            whenOutOfStock: BACKORDER
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             paymentWindow: PT5M
             reservationWindow: PT30M
@@ -4085,18 +4085,18 @@ components:
             couponMinimum: 300000
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             won: true
-    OrderAwaitingStock:
-      name: OrderAwaitingStock
+    OrderBackordered:
+      name: OrderBackordered
       description: The order is backordered. Resent when its position changes.
       headers:
         type: object
         properties:
           ce_type:
-            const: OrderAwaitingStock
+            const: OrderBackordered
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: OrderAwaitingStock
+        title: OrderBackordered
         type: object
         required:
           - orderId
@@ -4881,7 +4881,7 @@ components:
                 quantity: 2
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
-            whenOutOfStock: RESERVE
+            whenOutOfStock: BACKORDER
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             holdFor: PT6M30S
             holdForWhenServed: PT31M
@@ -5404,7 +5404,7 @@ components:
           - orderId
           - lines
           - until
-          - despiteQueue
+          - despiteBackorders
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
@@ -5418,7 +5418,7 @@ components:
             type: string
             format: date-time
             description: the new expiry; a hold that already expires later is unchanged
-          despiteQueue:
+          despiteBackorders:
             type: boolean
             description: "whether the shop has granted the time, so that backorders do not matter"
       bindings:
@@ -5439,7 +5439,7 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             until: "2026-01-02T03:30:00Z"
-            despiteQueue: false
+            despiteBackorders: false
         - name: granted
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/extension/1"
@@ -5450,7 +5450,7 @@ components:
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
             until: "2026-01-02T03:30:00Z"
-            despiteQueue: true
+            despiteBackorders: true
     PackSizeChanged:
       name: PackSizeChanged
       description: The product's pack size (bottles per unit) changed. A product for which this was never sent is sold in single bottles.
@@ -5982,7 +5982,7 @@ components:
           - version
           - couponCode
           - campaignName
-          - fromQueue
+          - fromWaitlist
           - validUntil
           - at
         properties:
@@ -5997,7 +5997,7 @@ components:
             $ref: "#/components/schemas/CouponCode"
           campaignName:
             type: string
-          fromQueue:
+          fromWaitlist:
             type: boolean
           validUntil:
             type: string
@@ -6020,7 +6020,7 @@ components:
             version: 2
             couponCode: K7QW-3MXP-9TRE
             campaignName: 봄맞이 할인
-            fromQueue: true
+            fromWaitlist: true
             validUntil: "2026-01-02T03:30:00Z"
             at: "2026-01-02T03:04:05.006007Z"
     CouponQueued:
@@ -6152,7 +6152,7 @@ components:
           - commandId
           - orderId
           - lines
-          - fromQueue
+          - fromBackorder
           - heldUntil
         properties:
           commandId:
@@ -6163,7 +6163,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-          fromQueue:
+          fromBackorder:
             type: boolean
             description: whether the order was backordered
           heldUntil:
@@ -6193,7 +6193,7 @@ components:
                   en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
-            fromQueue: true
+            fromBackorder: true
             heldUntil: "2026-01-02T03:30:00Z"
     StockRejected:
       name: StockRejected
@@ -6268,18 +6268,18 @@ components:
                   ko: 샤또 마고 2015
                 requested: 2
                 available: 1
-    StockAwaited:
-      name: StockAwaited
+    StockBackordered:
+      name: StockBackordered
       description: "The order is backordered. Resent when its position changes, and followed by `StockReserved` or `StockRejected` with the same command ID."
       headers:
         type: object
         properties:
           ce_type:
-            const: StockAwaited
+            const: StockBackordered
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: StockAwaited
+        title: StockBackordered
         type: object
         required:
           - commandId
@@ -7937,5 +7937,5 @@ components:
       type: string
       enum:
         - CANCEL
-        - RESERVE
+        - BACKORDER
       description: "What happens to the order if the wine is out of stock: it is cancelled, or becomes a backorder."

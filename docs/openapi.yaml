@@ -3109,7 +3109,7 @@ paths:
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `BACKORDER_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: customerOrderPlace
       parameters:
       - description: The customer ID.
@@ -3153,7 +3153,7 @@ paths:
       - 409 FULFILMENT_NOT_POSSIBLE
       - 409 ORDERING_PAUSED
       - 409 REQUEST_IN_PROGRESS
-      - 409 RESERVATION_LIMIT_REACHED
+      - 409 BACKORDER_LIMIT_REACHED
       - 409 SHOP_ON_HOLIDAY
       - 409 UNPAID_LIMIT_REACHED
       - 422 IDEMPOTENCY_KEY_REUSED
@@ -6978,7 +6978,7 @@ paths:
           - "null"
           enum:
           - PENDING
-          - RESERVED
+          - BACKORDERED
           - NOTPAYED
           - PAYING
           - PREPARING
@@ -7102,7 +7102,7 @@ paths:
       description: |-
         Returns the new order and its `Location`. The order is `PENDING` while the saga processes it asynchronously. Send `Prefer: wait=5` to wait up to that many seconds for the outcome (maximum 30).
 
-        **Items.** An order has 1 to 20 lines of 1 to 999 units each. `whenOutOfStock: "RESERVE"` allows a backorder, which is limited to one line and requires a confirmed email address. A backorder's coupon is validated immediately, and redeemed when the order is filled if it is still valid.
+        **Items.** An order has 1 to 20 lines of 1 to 999 units each. `whenOutOfStock: "BACKORDER"` allows a backorder, which is limited to one line and requires a confirmed email address. A backorder's coupon is validated immediately, and redeemed when the order is filled if it is still valid.
 
         **Fulfilment.** `fulfilment` is `{type:"PICKUP",storeId}` or `{type:"DELIVERY",address,note}`. If it is omitted, staff decide. The country defaults to the shop's. `postalCode` is validated and normalised, and is required unless `GET /api/addresses/rules` says otherwise. `phone` must be valid when dialled from the destination or the shop's country.
 
@@ -7110,14 +7110,14 @@ paths:
 
         **Age.** If `GET /api/shop` returns `ageToConfirm`, ask the buyer to confirm that age, and send it as `confirmedAge` (18 to 25) here or with the payment session. The field is optional, and the order keeps the first value.
 
-        - `RESERVATION_LIMIT_REACHED` (with `max` and `reserved`): the customer would exceed the backorder limit for the wine, 12 bottles or cases by default.
+        - `BACKORDER_LIMIT_REACHED` (with `max` and `backordered`): the customer would exceed the backorder limit for the wine, 12 bottles or cases by default.
         - `UNPAID_LIMIT_REACHED` (with `unpaid` and `limit`): the customer would exceed the limit on unpaid bottles.
         - `ORDERING_PAUSED` (with `until`): several of the customer's orders ended unpaid.
         - `FULFILMENT_NOT_POSSIBLE`: the shop does not offer the fulfilment method.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `SHOP_NOT_OPEN`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `BACKORDER_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `SHOP_NOT_OPEN`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: orderPlace
       parameters:
       - description: "The time to wait for the order's outcome, in seconds, such as\
@@ -7200,7 +7200,7 @@ paths:
       - 409 FULFILMENT_NOT_POSSIBLE
       - 409 ORDERING_PAUSED
       - 409 REQUEST_IN_PROGRESS
-      - 409 RESERVATION_LIMIT_REACHED
+      - 409 BACKORDER_LIMIT_REACHED
       - 409 SHOP_ON_HOLIDAY
       - 409 SHOP_NOT_OPEN
       - 409 UNPAID_LIMIT_REACHED
@@ -7358,7 +7358,7 @@ paths:
   /api/orders/{id}/address:
     put:
       description: |-
-        The order's customer or staff can update the address while the order is `RESERVED`, `NOTPAYED` or `PREPARING`, until it is packed. The price is unchanged. For a paid order, the customer is notified by email.
+        The order's customer or staff can update the address while the order is `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price is unchanged. For a paid order, the customer is notified by email.
 
         - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.
         - `FULFILMENT_MISSING`: the customer has not chosen a fulfilment method. Staff can add an address once the order is paid.
@@ -8885,7 +8885,7 @@ paths:
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `RESERVATION_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `BACKORDER_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: offlinePaymentChoose
       parameters:
       - description: The order ID.
@@ -8923,7 +8923,7 @@ paths:
       - 409 FULFILMENT_NOT_POSSIBLE
       - 409 NOT_PAYABLE
       - 409 ORDERING_PAUSED
-      - 409 RESERVATION_LIMIT_REACHED
+      - 409 BACKORDER_LIMIT_REACHED
       - 409 SHOP_ON_HOLIDAY
       - 409 TOTAL_ROSE
       - 409 UNPAID_LIMIT_REACHED
@@ -19269,7 +19269,7 @@ components:
           description: "How long a customer who reaches `lapsedOrdersMax` cannot order,\
             \ as an ISO 8601 duration; counted from the end of the first of those\
             \ orders."
-        reservedUnitsMax:
+        backorderUnitsMax:
           type: integer
           format: int32
           description: The maximum number of units of one product across a customer's
@@ -19278,7 +19278,7 @@ components:
       - bottlesMax
       - lapsedOrdersMax
       - pause
-      - reservedUnitsMax
+      - backorderUnitsMax
     CustomerNote:
       type: object
       description: A staff note about a customer.
@@ -21663,7 +21663,7 @@ components:
           description: The current order status.
           enum:
           - PENDING
-          - RESERVED
+          - BACKORDERED
           - NOTPAYED
           - PAYING
           - PREPARING
@@ -22392,7 +22392,7 @@ components:
             \ orders."
           x-maximum: PT168H
           x-minimum: PT1M
-        reservedUnitsMax:
+        backorderUnitsMax:
           type: integer
           format: int32
           description: The maximum number of units of one product across a customer's
@@ -22403,7 +22403,7 @@ components:
       - bottlesMax
       - lapsedOrdersMax
       - pause
-      - reservedUnitsMax
+      - backorderUnitsMax
     Line:
       type: object
       description: A line item in a new order.
@@ -22775,7 +22775,7 @@ components:
           description: The current order status.
           enum:
           - PENDING
-          - RESERVED
+          - BACKORDERED
           - NOTPAYED
           - PAYING
           - PREPARING
@@ -23892,10 +23892,10 @@ components:
         whenOutOfStock:
           type: string
           description: "What to do if stock is insufficient: `CANCEL` (the default),\
-            \ or `RESERVE` to place a backorder."
+            \ or `BACKORDER` to place a backorder."
           enum:
           - CANCEL
-          - RESERVE
+          - BACKORDER
       required:
       - lines
     NewPasskey:
@@ -24978,12 +24978,12 @@ components:
           description: "The carrier and tracking details, once shipped."
         status:
           type: string
-          description: "The order status. `PENDING`: being processed. `RESERVED`:\
+          description: "The order status. `PENDING`: being processed. `BACKORDERED`:\
             \ on backorder. `NOTPAYED`: awaiting payment. `PAYING`: payment in progress.\
             \ `PREPARING`: paid. `SHIPPING`: shipped. `READY`: ready for pick-up."
           enum:
           - PENDING
-          - RESERVED
+          - BACKORDERED
           - NOTPAYED
           - PAYING
           - PREPARING
@@ -25078,7 +25078,7 @@ components:
           type: string
           description: The event type.
           enum:
-          - order.waiting
+          - order.backordered
           - order.payment_requested
           - order.updated
           - order.ready
@@ -28303,7 +28303,7 @@ components:
           description: The order status.
           enum:
           - PENDING
-          - RESERVED
+          - BACKORDERED
           - NOTPAYED
           - PAYING
           - PREPARING
@@ -29583,7 +29583,7 @@ components:
           description: The order status after the change.
           enum:
           - PENDING
-          - RESERVED
+          - BACKORDERED
           - NOTPAYED
           - PAYING
           - PREPARING
@@ -30731,7 +30731,7 @@ components:
           description: The order status.
           enum:
           - PENDING
-          - RESERVED
+          - BACKORDERED
           - NOTPAYED
           - PAYING
           - PREPARING

@@ -8,7 +8,7 @@ import { Change } from "./Change";
 import { call } from "./session";
 
 export const hasOpenAddress = ({ status, packedAt }: Order) =>
-  !packedAt && ["RESERVED", "NOTPAYED", "PREPARING"].includes(status);
+  !packedAt && ["BACKORDERED", "NOTPAYED", "PREPARING"].includes(status);
 
 type Props = {
   order: Order;

@@ -4,7 +4,7 @@ export const hasEnded = ({ status }: Order) =>
   ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status);
 
 export const isUnpaid = ({ status }: Order) =>
-  ["PENDING", "RESERVED", "NOTPAYED", "PAYING"].includes(status);
+  ["PENDING", "BACKORDERED", "NOTPAYED", "PAYING"].includes(status);
 
 export const unitsOf = ({ lines }: Order) => lines.reduce((sum, { quantity }) => sum + quantity, 0);
 

@@ -1682,7 +1682,7 @@ export interface components {
             bottlesMax: number;
             lapsedOrdersMax: number;
             pause: string;
-            reservedUnitsMax: number;
+            backorderUnitsMax: number;
         };
         CustomerNote: {
             note: string;
@@ -2231,7 +2231,7 @@ export interface components {
         ImportedParcel: {
             order: string;
             orderId?: string;
-            orderStatus?: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+            orderStatus?: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             result: "SHIPPED" | "UNCHANGED" | "UNKNOWN_ORDER" | "AMBIGUOUS_ORDER" | "NO_NUMBER" | "DAMAGED_NUMBER" | "NO_CARRIER" | "TOO_MANY_PARCELS" | "SHIPPED_OTHERWISE" | "WITHDRAWN" | "NUMBER_IN_USE" | "BOX_NOT_PACKED" | "WRONG_STATUS" | "ON_HOLD" | "PICKUP" | "ADDRESS_CHANGED" | "CONTENTS_CHANGED" | "SHIPPING_STOPPED" | "OWN_ORDER";
             row: number;
             trackingNumber: string;
@@ -2392,7 +2392,7 @@ export interface components {
             bottlesMax: number;
             lapsedOrdersMax: number;
             pause: string;
-            reservedUnitsMax: number;
+            backorderUnitsMax: number;
         };
         Line: {
             productId: string;
@@ -2470,7 +2470,7 @@ export interface components {
             customerId?: string;
             number: number;
             orderId?: string;
-            orderStatus?: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+            orderStatus?: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             quantity: number;
             staff?: string;
         };
@@ -2722,7 +2722,7 @@ export interface components {
             fulfilment?: components["schemas"]["NewFulfilment"];
             lines: components["schemas"]["Line"][];
             termsVersion?: string;
-            whenOutOfStock?: "CANCEL" | "RESERVE";
+            whenOutOfStock?: "CANCEL" | "BACKORDER";
         };
         NewPasskey: {
             attestationObject: string;
@@ -2944,7 +2944,7 @@ export interface components {
             refunded?: boolean;
             replaces?: string;
             shipment?: components["schemas"]["ShipmentView"];
-            status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+            status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             subtotal: number;
             termsVersion?: string;
             total: number;
@@ -2963,7 +2963,7 @@ export interface components {
         OrderWebhook: {
             data: components["schemas"]["AboutOrder"];
             timestamp: string;
-            type: "order.waiting" | "order.payment_requested" | "order.updated" | "order.ready" | "order.collected" | "order.shipped" | "order.delivered" | "order.canceled";
+            type: "order.backordered" | "order.payment_requested" | "order.updated" | "order.ready" | "order.collected" | "order.shipped" | "order.delivered" | "order.canceled";
         };
         OwnAllocation: {
             cancellationMessage?: string;
@@ -3701,7 +3701,7 @@ export interface components {
             id: string;
             name?: string;
             quantity: number;
-            status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+            status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
         };
         Rewind: {
             id: string;
@@ -3989,7 +3989,7 @@ export interface components {
         StaffAction: {
             at: string;
             by: string;
-            status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+            status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             subject: "STATUS" | "REFUND" | "WITHDRAWAL" | "PAYMENT" | "DETAILS";
         };
         StaffMember: {
@@ -4228,7 +4228,7 @@ export interface components {
         TrialOrder: {
             id: string;
             paymentFailed: boolean;
-            status: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
+            status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
         };
         TriedPlace: {
             country: string;
@@ -7229,7 +7229,7 @@ export interface operations {
     orderList: {
         parameters: {
             query?: {
-                status?: "PENDING" | "RESERVED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED" | null;
+                status?: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED" | null;
                 page?: number;
                 size?: number;
                 after?: string | null;

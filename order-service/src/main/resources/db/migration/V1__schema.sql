@@ -89,7 +89,7 @@ create table customer_order (
     received_at          timestamptz, -- when it was delivered or collected
 
     constraint order_status_is_known
-        check (status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING', 'PREPARING', 'SHIPPING',
+        check (status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING', 'PREPARING', 'SHIPPING',
                           'DELIVERED', 'READY', 'COLLECTED', 'STOCK_OUT', 'TIMEOUT', 'CANCELLED')),
     constraint order_ended_has_a_reason
         check (status not in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') or reason is not null),
@@ -534,7 +534,7 @@ create function containing(part text) returns tsquery language sql immutable str
 -- No status change of an order is HOT, so each index costs an entry per status. The search indexes
 -- therefore leave out the early statuses, whose few orders are found by status.
 create index customer_order_placed_at on customer_order (placed_at) include (number)
-    where status not in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING');
+    where status not in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING');
 
 create index customer_order_refunded on customer_order (number, id) where refunded;
 
@@ -542,13 +542,13 @@ create index customer_order_refunded on customer_order (number, id) where refund
 create index customer_order_search on customer_order
     using gin (order_search_keys(id, coupon_code, lines, parcels))
     with (gin_pending_list_limit = 128)
-    where status not in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING');
+    where status not in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING');
 
 create index customer_order_recipient on customer_order
     using gin (suffixes(replace(lower(fulfilment #>> '{address,recipient}'), ' ', '')),
                suffixes(translate(fulfilment #>> '{address,phone}', '+() .-/', '')))
     with (gin_pending_list_limit = 128)
-    where status not in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING', 'PREPARING');
+    where status not in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING', 'PREPARING');
 
 -- Module sales
 
@@ -678,7 +678,7 @@ select id, item.sale_id, customer_order.sale_id as offer_id, customer_id, status
        status = 'PENDING' as is_undecided,
        case when origin = 'BALLOT' and status = 'NOTPAYED' and told_at is null
             then placed_at end as untold_since,
-       status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING') as is_unpaid,
+       status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING') as is_unpaid,
        status in ('SHIPPING', 'DELIVERED', 'COLLECTED') as has_left,
        status in ('STOCK_OUT', 'TIMEOUT', 'CANCELLED') as is_ended,
        status = 'CANCELLED' as is_cancelled,

@@ -39,7 +39,7 @@ export function OrderForCaller({ customer, onPlaced }: { customer: User; onPlace
         shownPrice: wine.price,
       })),
       ...(couponCode && { couponCode }),
-      ...(backorder && { whenOutOfStock: "RESERVE" }),
+      ...(backorder && { whenOutOfStock: "BACKORDER" }),
     };
     void run(async () => {
       setPlaced(

@@ -28,7 +28,7 @@ export function storyOf(order: Order): string {
     return text.holdReasons[order.hold];
   }
   switch (order.status) {
-    case "RESERVED":
+    case "BACKORDERED":
       return words.waits({ place: ordinal(order.position ?? 1) });
     case "NOTPAYED":
       return words.toPay({ due: deadline(order.paymentDueAt!) });

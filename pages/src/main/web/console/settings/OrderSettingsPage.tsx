@@ -92,7 +92,7 @@ function LimitFields({ limits }: { limits: Settings["limits"] }) {
         <SettingField {...setting("lapsedOrdersMax")} hint={words.noLimitHint} />
         <SettingField {...setting("pause")} hint={words.pauseHint} unit="minutes" />
       </div>
-      <SettingField {...setting("reservedUnitsMax")} />
+      <SettingField {...setting("backorderUnitsMax")} />
     </>
   );
 }

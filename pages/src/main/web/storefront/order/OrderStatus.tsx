@@ -51,7 +51,7 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
       ) : (
         <AwaitingPayment order={order} reload={reload} title={title} problem={problem} />
       );
-    case "RESERVED": {
+    case "BACKORDERED": {
       const position = order.position ?? 1;
       return (
         <StatusPanel title={messages.queue.title}>

@@ -80,7 +80,7 @@ function Row({ order }: { order: Order }) {
 
 const LOOKS = {
   PENDING: "",
-  RESERVED: "",
+  BACKORDERED: "",
   NOTPAYED: "warning",
   PAYING: "",
   PREPARING: "success",
@@ -108,7 +108,7 @@ function Badge({ order }: { order: Order }) {
                     ? duration(seconds)
                     : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`,
               })
-            : order.status === "RESERVED"
+            : order.status === "BACKORDERED"
               ? text.inQueue({ position: order.position ?? 1 })
               : text.statuses[order.status]}
         </span>

@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { useLoaded } from "../../common/useLoaded";
 import { SLOW_PACE, useTimeline } from "./useOrder";
 
-const NEVER_PAID: OrderStatus[] = ["PENDING", "RESERVED", "NOTPAYED", "PAYING", "STOCK_OUT"];
+const NEVER_PAID: OrderStatus[] = ["PENDING", "BACKORDERED", "NOTPAYED", "PAYING", "STOCK_OUT"];
 
 /**
  * Loads the timeline and the refunds of an order.

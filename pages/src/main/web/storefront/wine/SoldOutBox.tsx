@@ -22,9 +22,9 @@ import { useAgeConfirmation } from "../useAgeConfirmation";
 export function SoldOutBox({ wine }: { wine: Wine }) {
   const isUser = isLoggedIn();
   const notice = apiPath("/api/products/{id}/restock-subscription", { id: wine.id });
-  const waiting = useLoaded(isUser ? apiPath("/api/orders", { status: "RESERVED" }) : undefined);
+  const waiting = useLoaded(isUser ? apiPath("/api/orders", { status: "BACKORDERED" }) : undefined);
   const subscription = useLoaded(isUser ? notice : undefined);
-  const [wanted, want] = useState<"RESERVE" | "NOTIFY">("RESERVE");
+  const [wanted, want] = useState<"BACKORDER" | "NOTIFY">("BACKORDER");
   const [quantity, setQuantity] = useState(1);
   const { coupon, field } = useCouponChoice(wine.price * quantity);
   const age = useAgeConfirmation(covers(coupon, wine.price * quantity));
@@ -36,13 +36,13 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   );
   if (mine) return <Backordered order={mine} />;
 
-  const reserve = () => {
+  const backorder = () => {
     const confirmed = age.confirm();
     if (!confirmed) return;
     return run(async () => {
       const { id } = await placeOrder({
         lines: [{ productId: wine.id, quantity, shownPrice: wine.price }],
-        whenOutOfStock: "RESERVE",
+        whenOutOfStock: "BACKORDER",
         ...confirmed,
         ...(coupon && { couponCode: coupon.code }),
       });
@@ -77,8 +77,8 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
         {age.field}
         <Failure of={problem} />
         <div class="row">
-          <button class="button" type="button" aria-disabled={isBusy} onClick={reserve}>
-            {text.reserveInstead}
+          <button class="button" type="button" aria-disabled={isBusy} onClick={backorder}>
+            {text.backorderInstead}
           </button>
           <button
             class="button"
@@ -94,7 +94,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   }
 
   const options = [
-    ["RESERVE", text.reserve({ place: wine.waiting + 1 }), text.reserveDetail],
+    ["BACKORDER", text.backorder({ place: wine.waiting + 1 }), text.backorderDetail],
     ["NOTIFY", text.notify, text.notifyDetail],
   ] as const;
   return (
@@ -103,7 +103,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
       onSubmit={(event) => {
         event.preventDefault();
         if (!isUser) logInFirst();
-        else if (wanted === "RESERVE") void reserve();
+        else if (wanted === "BACKORDER") void backorder();
         else void subscribe(true);
       }}
     >
@@ -124,8 +124,8 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
           </label>
         ))}
       </fieldset>
-      {wanted === "RESERVE" && howMany}
-      {wanted === "RESERVE" && field && (
+      {wanted === "BACKORDER" && howMany}
+      {wanted === "BACKORDER" && field && (
         <>
           {field}
           <p class="soft">{text.couponDetail}</p>
@@ -134,9 +134,9 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
       )}
       <Failure of={problem} />
       <button class="button primary large" aria-disabled={isBusy}>
-        {wanted === "RESERVE" ? text.reserveButton : text.notify}
+        {wanted === "BACKORDER" ? text.backorderButton : text.notify}
       </button>
-      {wanted === "RESERVE" && <BuyerRights />}
+      {wanted === "BACKORDER" && <BuyerRights />}
     </form>
   );
 }

@@ -363,7 +363,7 @@ create table stock (
     on_hand    integer not null,
     held       integer not null default 0,
     waiting    integer not null default 0, -- orders in the queue
-    queue_seq  bigint  not null default 0, -- the last place in the queue that was given out
+    backorder_seq  bigint  not null default 0, -- the last sequence number in the backorder queue
     -- Units that were free when the queue began. They stay for sale; later ones go to the queue.
     open_units integer not null default 0,
     -- Whether the product is published and for sale. If not, new orders get no units.
@@ -395,7 +395,7 @@ create table stock_hold (
     title              jsonb,      -- of the product at that moment, by language
     unit_price         bigint,     -- of the product at that moment
     expires_at         timestamptz,
-    queue_seq          bigint,     -- the place in the queue
+    backorder_seq          bigint,     -- the sequence number in the backorder queue
     wait_until         timestamptz,
     hold_when_served   bigint,     -- in milliseconds, from when the queue serves the order
     announced_position integer,
@@ -415,18 +415,18 @@ create table stock_hold (
     constraint stock_hold_gives_back_what_it_has
         check (given_back >= 0 and written_off >= 0 and given_back + written_off <= quantity),
     constraint stock_hold_state_is_known
-        check (state in ('HELD', 'WAITING', 'REFUSED', 'COMMITTED', 'RELEASED', 'EXPIRED',
+        check (state in ('HELD', 'BACKORDERED', 'REFUSED', 'COMMITTED', 'RELEASED', 'EXPIRED',
                          'RETURNED', 'TAKEN')),
     constraint stock_hold_held_has_an_end check (state <> 'HELD' or expires_at is not null),
-    constraint stock_hold_waiting_has_a_place check (state <> 'WAITING' or queue_seq is not null)
+    constraint stock_hold_backorder_has_a_sequence check (state <> 'BACKORDERED' or backorder_seq is not null)
 );
 
 create index stock_hold_held on stock_hold (product_id, expires_at) where state = 'HELD';
-create index stock_hold_queue on stock_hold (product_id, queue_seq) where state = 'WAITING';
+create index stock_hold_backorders on stock_hold (product_id, backorder_seq) where state = 'BACKORDERED';
 create index stock_hold_of_sale on stock_hold (sale_id) where sale_id is not null;
--- With stock_hold_held and stock_hold_queue, this index covers all holds of a product.
+-- With stock_hold_held and stock_hold_backorders, this index covers all holds of a product.
 create index stock_hold_settled on stock_hold (product_id, state, sent, sent_at)
-    where state not in ('HELD', 'WAITING');
+    where state not in ('HELD', 'BACKORDERED');
 
 -- Every change of on_hand, which is the sum of its movements.
 create table stock_movement (
@@ -534,7 +534,7 @@ create table stock_earmark (
     version    integer not null, -- of the sale's plan
     wanted     integer not null, -- 0 once the sale has its allotment
     units      integer not null, -- more than wanted if more were received for the sale
-    behind     bigint  not null, -- queued orders up to this queue_seq get missing units first
+    behind     bigint  not null, -- queued orders up to this backorder_seq get missing units first
     constraint stock_earmark_is_not_negative check (wanted >= 0 and units >= 0)
 );
 

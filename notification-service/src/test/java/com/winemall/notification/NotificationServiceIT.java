@@ -45,7 +45,7 @@ import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
@@ -1099,10 +1099,10 @@ class NotificationServiceIT {
         USERS.send(registered("Jane", "en"));
 
         OUTCOMES.send(
-                new OrderAwaitingStock(
+                new OrderBackordered(
                         order, 1, customer, newProduct(), LocalizedText.of("Barolo"), 3, DUE));
         OUTCOMES.send(
-                new OrderAwaitingStock(
+                new OrderBackordered(
                         order, 2, customer, newProduct(), LocalizedText.of("Barolo"), 2, DUE));
         QUEUES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, now, null));
         QUEUES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, now, null));
@@ -1607,7 +1607,7 @@ class NotificationServiceIT {
     }
 
     private CouponAssigned assigned(
-            CampaignId campaign, long version, String code, boolean fromQueue) {
+            CampaignId campaign, long version, String code, boolean fromWaitlist) {
         var now = TestClock.now();
         return new CouponAssigned(
                 campaign,
@@ -1615,7 +1615,7 @@ class NotificationServiceIT {
                 version,
                 new CouponCode(code),
                 "Spring",
-                fromQueue,
+                fromWaitlist,
                 now.plusSeconds(3_600),
                 now);
     }

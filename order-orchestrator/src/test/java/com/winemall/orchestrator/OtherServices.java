@@ -26,7 +26,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.product.ProductCommand;
@@ -36,7 +36,7 @@ import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
 import com.winemall.contracts.reply.StockReply.StockRejected;
@@ -144,7 +144,7 @@ public final class OtherServices implements AutoCloseable {
             case AWAIT_STOCK -> {
                 bringTo(SagaState.CHECK_STOCK, order);
                 reply(awaited(order, 1));
-                awaitOutcome(order, OrderAwaitingStock.class);
+                awaitOutcome(order, OrderBackordered.class);
             }
             case APPLY_COUPON -> {
                 bringTo(SagaState.CHECK_STOCK, order);
@@ -228,12 +228,12 @@ public final class OtherServices implements AutoCloseable {
         return reserved(order, false, clock.instant().plus(PAYMENT_WINDOW).plus(BUDGET_AND_MARGIN));
     }
 
-    public StockReserved reserved(OrderPlaced order, boolean fromQueue, Instant heldUntil) {
+    public StockReserved reserved(OrderPlaced order, boolean fromBackorder, Instant heldUntil) {
         return new StockReserved(
                 command(order, "check-stock", "forward"),
                 order.orderId(),
                 pricedLines(),
-                fromQueue,
+                fromBackorder,
                 heldUntil);
     }
 
@@ -241,8 +241,8 @@ public final class OtherServices implements AutoCloseable {
         return List.of(new PricedLine(WINE, LocalizedText.of("Almaviva"), 30_000, 2));
     }
 
-    public static StockAwaited awaited(OrderPlaced order, int position) {
-        return new StockAwaited(
+    public static StockBackordered awaited(OrderPlaced order, int position) {
+        return new StockBackordered(
                 command(order, "check-stock", "forward"),
                 order.orderId(),
                 WINE,

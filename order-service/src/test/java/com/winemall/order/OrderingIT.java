@@ -178,7 +178,7 @@ class OrderingIT {
                         "{\"lines\":[{\"productId\":\"not-an-id\",\"quantity\":1}]}",
                         "{\"lines\":[{\"quantity\":1}]}",
                         "{\"lines\":[" + line + "],\"whenOutOfStock\":\"MAYBE\"}",
-                        "{\"lines\":[" + line + "," + line + "],\"whenOutOfStock\":\"RESERVE\"}",
+                        "{\"lines\":[" + line + "," + line + "],\"whenOutOfStock\":\"BACKORDER\"}",
                         "{\"lines\":[" + line + "],\"couponCode\":\"\"}",
                         "{\"lines\":[" + line + "],\"couponCode\":\"" + "x".repeat(65) + "\"}",
                         "garbage",
@@ -194,12 +194,12 @@ class OrderingIT {
     }
 
     @Test
-    void reservations_of_one_wine_are_limited_per_customer() {
+    void backorders_of_one_wine_are_limited_per_customer() {
         var other = new ProductId(UUID.randomUUID());
 
         for (int bottles : List.of(999, 13)) {
             var refused = place(backorder(ALMAVIVA, bottles));
-            refused.assertProblem(409, "RESERVATION_LIMIT_REACHED");
+            refused.assertProblem(409, "BACKORDER_LIMIT_REACHED");
             assertThat(refused.number("max")).isEqualTo(12);
         }
         var first = place(backorder(ALMAVIVA, 8)).expect(202);
@@ -213,7 +213,7 @@ class OrderingIT {
     }
 
     @Test
-    void a_repeated_reservation_gets_its_answer_although_the_limit_is_reached() {
+    void a_repeated_backorder_gets_its_answer_although_the_limit_is_reached() {
         var key = UUID.randomUUID().toString();
         var first = place(backorder(ALMAVIVA, 12), key);
 
@@ -222,7 +222,7 @@ class OrderingIT {
     }
 
     @Test
-    void reservations_sent_at_the_same_moment_stay_within_the_limit() {
+    void backorders_sent_at_the_same_moment_stay_within_the_limit() {
         atOnce(20, _ -> place(backorder(ALMAVIVA, 5)));
 
         assertThat(storedOrders()).isEqualTo(2);
@@ -236,9 +236,9 @@ class OrderingIT {
 
         saga.backorder(order, 3);
 
-        customer.awaitStatus(order, "RESERVED");
+        customer.awaitStatus(order, "BACKORDERED");
         assertThat(shop.get(order).number("position")).isEqualTo(3);
-        assertThat(customer.get("/api/orders?status=RESERVED").expect(200).text("/content/0/id"))
+        assertThat(customer.get("/api/orders?status=BACKORDERED").expect(200).text("/content/0/id"))
                 .isEqualTo(order.toString());
     }
 
@@ -365,7 +365,7 @@ class OrderingIT {
     }
 
     private static String backorder(ProductId product, int quantity) {
-        return "{\"lines\":[{\"productId\":\"%s\",\"quantity\":%d}],\"whenOutOfStock\":\"RESERVE\"}"
+        return "{\"lines\":[{\"productId\":\"%s\",\"quantity\":%d}],\"whenOutOfStock\":\"BACKORDER\"}"
                 .formatted(product, quantity);
     }
 

@@ -40,7 +40,7 @@ class OtherVersionsIT {
                                                 """)
                                         .query((row, _) -> row.getString(1) + " " + row.getInt(2))
                                         .list())
-                        .containsExactly("CANCELLED 2", "PAYING 1", "RESERVED 1", "TIMEOUT 3"));
+                        .containsExactly("BACKORDERED 1", "CANCELLED 2", "PAYING 1", "TIMEOUT 3"));
     }
 
     @Test
@@ -80,7 +80,7 @@ class OtherVersionsIT {
                             placed_at, updated_at,
                             delivery_rate, withdrawal_days)
                         values (
-                            :id, '0199a0b0-0000-7000-8000-000000000002', :status, '[]', 'RESERVE',
+                            :id, '0199a0b0-0000-7000-8000-000000000002', :status, '[]', 'BACKORDER',
                             :now, 1, :now, :now, '{"prices":[{"cost":0}]}', 7)
                         """)
                 .param("id", order)

@@ -11,7 +11,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
@@ -70,7 +70,7 @@ public final class Saga implements AutoCloseable {
     public void backorder(OrderId order, int position) {
         var until = TestClock.now().plusSeconds(60);
         send(
-                new OrderAwaitingStock(
+                new OrderBackordered(
                         order,
                         2,
                         ANY_CUSTOMER,

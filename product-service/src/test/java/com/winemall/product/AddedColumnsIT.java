@@ -19,7 +19,7 @@ import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -88,7 +88,7 @@ class AddedColumnsIT {
         var order = new OrderId(UUID.randomUUID());
         var lines = List.of(new OrderLine(wine, 1));
 
-        assertThat(reply(reserve(order, lines))).isInstanceOf(StockAwaited.class);
+        assertThat(reply(reserve(order, lines))).isInstanceOf(StockBackordered.class);
         assertThat(reply(new ReleaseStock(id(order, "release"), order, lines)))
                 .isInstanceOf(StockReleased.class);
     }

@@ -29,7 +29,7 @@ import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.SagaReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
@@ -134,7 +134,7 @@ class AllotmentIT {
         commands.send(
                 reserveOrBackorder(
                         anOrder(), null, TestClock.now().plusSeconds(600), units(wine, 4)));
-        replies.await(reply -> reply instanceof StockAwaited it && it.productId().equals(wine));
+        replies.await(reply -> reply instanceof StockBackordered it && it.productId().equals(wine));
         var planned = earmark(sale, wine, 8, 1);
 
         commands.send(planned);
@@ -356,7 +356,7 @@ class AllotmentIT {
         commands.send(
                 reserveOrBackorder(
                         waiting, null, TestClock.now().plus(Duration.ofDays(1)), units(wine, 2)));
-        replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(waiting));
+        replies.await(reply -> reply instanceof StockBackordered it && it.orderId().equals(waiting));
 
         commands.send(returnAllotment(sale));
 

@@ -17,7 +17,7 @@ import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
 import com.winemall.contracts.product.RequestReplenishment;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.reply.SagaReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.topic.Topics;
@@ -305,7 +305,7 @@ class ReplenishmentIT {
         var second = anOrder();
         for (var order : List.of(first, second)) {
             commands.send(reserveOrBackorder(order, wine, 2));
-            replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(order));
+            replies.await(reply -> reply instanceof StockBackordered it && it.orderId().equals(order));
         }
         awaitStatus(wine, "ORDERED");
 

@@ -17,7 +17,7 @@ import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.SagaReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
@@ -293,7 +293,7 @@ class StockIT {
         var third = anOrder();
         for (var order : List.of(first, second, third)) {
             commands.send(reserveOrBackorder(order, units(wine, 2)));
-            replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(order));
+            replies.await(reply -> reply instanceof StockBackordered it && it.orderId().equals(order));
         }
         assertThat(stock(wine)).isEqualTo(new Stock(0, 0, 0, 3));
 
@@ -301,11 +301,11 @@ class StockIT {
 
         replies.await(reply -> reply instanceof StockReserved it && it.orderId().equals(first));
         replies.await(reply ->
-                reply instanceof StockAwaited it
+                reply instanceof StockBackordered it
                         && it.orderId().equals(second)
                         && it.position() == 1);
         replies.await(reply ->
-                reply instanceof StockAwaited it
+                reply instanceof StockBackordered it
                         && it.orderId().equals(third)
                         && it.position() == 2);
         assertThat(stock(wine))
@@ -320,7 +320,7 @@ class StockIT {
 
         commands.send(reserveOrBackorder(order, units(wine, 999)));
 
-        replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(order));
+        replies.await(reply -> reply instanceof StockBackordered it && it.orderId().equals(order));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 10, 1));
         http.get()
                 .uri("/api/products/{id}", wine)

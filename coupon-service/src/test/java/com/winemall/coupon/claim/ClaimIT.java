@@ -335,7 +335,7 @@ class ClaimIT {
                                                         && event.campaignId().equals(campaign))
                                 .stream()
                                 .map(CouponAssigned.class::cast)
-                                .filter(CouponAssigned::fromQueue)
+                                .filter(CouponAssigned::fromWaitlist)
                                 .collect(
                                         Collectors.toMap(
                                                 CouponAssigned::customerId,

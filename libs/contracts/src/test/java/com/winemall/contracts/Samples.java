@@ -43,7 +43,7 @@ import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.order.TransferAccount;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
@@ -80,7 +80,7 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.ShortageChanged;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
 import com.winemall.contracts.reply.StockReply.StockReduced;
@@ -586,7 +586,7 @@ final class Samples {
                         null));
         add(
                 Topics.ORDER_OUTCOMES,
-                new OrderAwaitingStock(
+                new OrderBackordered(
                         ORDER, 2, CUSTOMER, MARGAUX, LocalizedText.of(MARGAUX_NAME), 7, LATER));
         add(Topics.ORDER_OUTCOMES, new OrderStockCommitted(ORDER, 5, CUSTOMER));
         add(Topics.ORDER_OUTCOMES, new OrderStockReduced(ORDER, 5, CUSTOMER, 6));
@@ -776,7 +776,7 @@ final class Samples {
                 new StockRejected(CHECK_STOCK, ORDER, CancelReason.OVERDUE, List.of()));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
-                new StockAwaited(
+                new StockBackordered(
                         CHECK_STOCK, ORDER, MARGAUX, LocalizedText.of(MARGAUX_NAME), 7, LATER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockCommitted(COMMIT_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockReduced(REDUCE_STOCK, ORDER, 6));
@@ -896,11 +896,11 @@ final class Samples {
         add(
                 Topics.ORDER_OUTCOMES,
                 "titled",
-                new OrderAwaitingStock(ORDER, 2, CUSTOMER, MARGAUX, TITLE, 7, LATER));
+                new OrderBackordered(ORDER, 2, CUSTOMER, MARGAUX, TITLE, 7, LATER));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "titled",
-                new StockAwaited(CHECK_STOCK, ORDER, MARGAUX, TITLE, 7, LATER));
+                new StockBackordered(CHECK_STOCK, ORDER, MARGAUX, TITLE, 7, LATER));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
                 "titled",

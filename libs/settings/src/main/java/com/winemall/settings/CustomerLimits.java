@@ -11,7 +11,7 @@ import java.time.Duration;
 ///   limit
 /// @param pause how long a customer who reaches `lapsedOrdersMax` cannot order, as an ISO 8601
 ///   duration; counted from the end of the first of those orders
-/// @param reservedUnitsMax the maximum number of units of one product across a customer's
+/// @param backorderUnitsMax the maximum number of units of one product across a customer's
 ///   backorders
 public record CustomerLimits(
         @Setting(
@@ -38,8 +38,8 @@ public record CustomerLimits(
                         min = "1",
                         max = "100000",
                         required = true,
-                        property = "winemall.reservations.units-max")
-                int reservedUnitsMax)
+                        property = "winemall.backorders.units-max")
+                int backorderUnitsMax)
         implements Section {
 
     /// Returns whether unpaid orders are limited in any way.

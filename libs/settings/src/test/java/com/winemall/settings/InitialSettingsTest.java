@@ -76,9 +76,9 @@ class InitialSettingsTest {
 
     @Test
     void a_property_below_the_least_number_stops_the_start() {
-        assertThatThrownBy(() -> InitialSettings.of(Map.of("winemall.reservations.units-max", "0")))
+        assertThatThrownBy(() -> InitialSettings.of(Map.of("winemall.backorders.units-max", "0")))
                 .isInstanceOf(InvalidSettingException.class)
-                .hasMessage("winemall.reservations.units-max is too small");
+                .hasMessage("winemall.backorders.units-max is too small");
     }
 
     @Test
@@ -92,7 +92,7 @@ class InitialSettingsTest {
                 .extracting(
                         CustomerLimits::bottlesMax,
                         CustomerLimits::pause,
-                        CustomerLimits::reservedUnitsMax)
+                        CustomerLimits::backorderUnitsMax)
                 .containsExactly(200_000, Duration.ofSeconds(1), 12);
     }
 

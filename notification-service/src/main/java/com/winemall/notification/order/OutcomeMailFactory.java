@@ -24,7 +24,7 @@ final class OutcomeMailFactory {
                     // paid follows.
                     completed.total() == 0 ? null : paymentRequest(completed);
             case OrderOutcome.OrderCanceled canceled -> ended(canceled, missed);
-            case OrderOutcome.OrderAwaitingStock waiting ->
+            case OrderOutcome.OrderBackordered waiting ->
                     new OfferMail.QueueJoined(
                             waiting.title().en(),
                             waiting.position(),

@@ -33,7 +33,7 @@ class CouponMailListener extends MailListener<CouponEvent> {
     /// The cause contains the version: a coupon that is given back and assigned again is a new one.
     private Stream<Mail> mails(CouponEvent event) {
         return switch (event) {
-            case CouponEvent.CouponAssigned it when it.fromQueue() ->
+            case CouponEvent.CouponAssigned it when it.fromWaitlist() ->
                     Stream.of(
                             new Mail(
                                     mails.newId(),

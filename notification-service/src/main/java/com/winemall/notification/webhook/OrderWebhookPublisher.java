@@ -50,8 +50,8 @@ public class OrderWebhookPublisher {
         return switch (outcome) {
             // The message is repeated for each new position in the backorder queue, and only the
             // first one counts.
-            case OrderOutcome.OrderAwaitingStock _ ->
-                    new Cause(outcome.orderId(), 0, at).order(WebhookType.ORDER_WAITING);
+            case OrderOutcome.OrderBackordered _ ->
+                    new Cause(outcome.orderId(), 0, at).order(WebhookType.ORDER_BACKORDERED);
             case OrderOutcome.OrderCompleted _ -> cause.order(WebhookType.ORDER_PAYMENT_REQUESTED);
             case OrderOutcome.OrderCanceled it -> cause.canceled(it.reason());
             case OrderOutcome.OrderStockCommitted _, OrderOutcome.OrderStockReduced _ -> null;

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The kinds of events. Their names are part of the API: `ORDER_READY` is sent as `order.ready`.
 enum WebhookType {
-    ORDER_WAITING(WebhookTopic.ORDERS),
+    ORDER_BACKORDERED(WebhookTopic.ORDERS),
     ORDER_PAYMENT_REQUESTED(WebhookTopic.ORDERS),
     ORDER_UPDATED(WebhookTopic.ORDERS),
     ORDER_READY(WebhookTopic.ORDERS),

@@ -21,7 +21,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
@@ -285,7 +285,7 @@ class OrderMailFactoryTest {
     @Test
     void a_backorder_has_its_position() {
         var waiting =
-                new OrderAwaitingStock(
+                new OrderBackordered(
                         order, 1, customer, wine, LocalizedText.of("Barolo", "바롤로"), 7, NOW);
 
         assertThat(OutcomeMailFactory.contentOf(waiting, null))

@@ -1040,12 +1040,12 @@ class RestockServiceIT {
         return completed(order, dueAt, false, new SaleId(new UUID(0, 1)));
     }
 
-    private OrderCompleted completed(OrderId order, Instant dueAt, boolean fromQueue) {
-        return completed(order, dueAt, fromQueue, null);
+    private OrderCompleted completed(OrderId order, Instant dueAt, boolean fromBackorder) {
+        return completed(order, dueAt, fromBackorder, null);
     }
 
     private OrderCompleted completed(
-            OrderId order, Instant dueAt, boolean fromQueue, @Nullable SaleId sale) {
+            OrderId order, Instant dueAt, boolean fromBackorder, @Nullable SaleId sale) {
         return new OrderCompleted(
                 order,
                 2,
@@ -1055,7 +1055,7 @@ class RestockServiceIT {
                 180_000,
                 10_000,
                 170_000,
-                fromQueue,
+                fromBackorder,
                 dueAt,
                 null,
                 sale,

@@ -65,7 +65,7 @@ sealed interface Fact {
     record Balance(UUID orderId, long booked, long unbooked, long owed, Instant since)
             implements Fact {}
 
-    /// @param state the hold state: HELD, COMMITTED or WAITING, or MIXED if the lines differ
+    /// @param state the hold state: HELD, COMMITTED or BACKORDERED, or MIXED if the lines differ
     /// @param units the order's units, excluding removed ones
     record LiveHold(UUID orderId, String state, int units, Instant since) implements Fact {
 

@@ -88,7 +88,7 @@ record OrderRule(
     /// period.
     private static boolean fits(OrderFact order, SagaState state) {
         return switch (state) {
-            case AWAIT_STOCK -> order.status().equals("RESERVED");
+            case AWAIT_STOCK -> order.status().equals("BACKORDERED");
             case ORDER_COMPLETED -> order.status().equals("NOTPAYED") || order.isBeingPaid();
             case ORDER_PAID -> order.isBeingPaid() || order.isPaid();
             case ORDER_CANCELED -> order.isEnded();

@@ -37,7 +37,7 @@ import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
 import com.winemall.contracts.reply.StockReply.StockReduced;
@@ -142,7 +142,7 @@ public final class Decider {
                 transition.completed(reply);
             }
             case CouponChecked _, StockCommitted _ -> transition.completed(reply);
-            case StockAwaited awaited -> transition.awaitStock(awaited);
+            case StockBackordered backorder -> transition.awaitStock(backorder);
             case StockRejected(_, _, var reason, var shortages) ->
                     transition.refused(reply, reason, shortages, null);
             // The coupon was valid when the order was backordered. The order continues without it,

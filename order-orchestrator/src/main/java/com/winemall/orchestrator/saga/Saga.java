@@ -145,7 +145,7 @@ public record Saga(
     /// Whether the customer had to wait for the units, either as a backorder or on the waitlist of
     /// a sale. The wait on a waitlist ends before the order is placed.
     public boolean hasWaitedForUnits() {
-        return (reservation != null && reservation.fromQueue())
+        return (reservation != null && reservation.fromBackorder())
                 || (order.saleId() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER);
     }
 
@@ -185,8 +185,8 @@ public record Saga(
     /// The units that product-service holds for the order.
     ///
     /// @param heldUntil when the hold expires
-    /// @param fromQueue whether the order was backordered
-    public record Reservation(List<PricedLine> lines, Instant heldUntil, boolean fromQueue) {
+    /// @param fromBackorder whether the order was backordered
+    public record Reservation(List<PricedLine> lines, Instant heldUntil, boolean fromBackorder) {
 
         public Reservation {
             lines = List.copyOf(lines);

@@ -5,9 +5,9 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.reply.SagaReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.orchestrator.saga.Saga.Cancellation;
 import com.winemall.orchestrator.saga.Saga.Pending;
@@ -104,7 +104,7 @@ final class Transition {
     // Replies.
 
     void reservation(StockReserved reserved) {
-        reservation = new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromQueue());
+        reservation = new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromBackorder());
     }
 
     void discount(long amount, @Nullable Long minimum) {
@@ -152,7 +152,7 @@ final class Transition {
 
     /// Backorders the order. The command stays pending and is retried with exponential backoff, in
     /// case the final reply is lost.
-    void awaitStock(StockAwaited awaited) {
+    void awaitStock(StockBackordered awaited) {
         var command = Objects.requireNonNull(pending);
         int attempts = state == SagaState.AWAIT_STOCK ? command.attempts() : 1;
         state = SagaState.AWAIT_STOCK;
@@ -160,7 +160,7 @@ final class Transition {
         dueAt = now.plus(times.replyTimeout(attempts, true));
         log.add(awaited, pending);
         messages.add(saga ->
-                new OrderAwaitingStock(
+                new OrderBackordered(
                         saga.orderId(),
                         saga.version(),
                         saga.order().customerId(),
@@ -231,7 +231,7 @@ final class Transition {
     /// order-service gave the customer more time to pay.
     void extend(Instant nextPaymentDueAt, Instant heldUntil) {
         var held = Objects.requireNonNull(reservation);
-        reservation = new Reservation(held.lines(), heldUntil, held.fromQueue());
+        reservation = new Reservation(held.lines(), heldUntil, held.fromBackorder());
         paymentDueAt = nextPaymentDueAt;
         dueAt = publishedBy(heldUntil);
     }

@@ -95,14 +95,14 @@ class ShopAuditIT {
         services.knows(orderIs(paying, "PAYING"));
         services.knows(orderIs(paid, "PREPARING"));
         services.knows(orderIs(delivered, "DELIVERED"));
-        services.knows(orderIs(backordered, "RESERVED"));
+        services.knows(orderIs(backordered, "BACKORDERED"));
         services.knows(orderIs(ended, "STOCK_OUT"));
         services.knows(hold(accepted, "HELD"));
         services.knows(hold(beingPaid, "HELD"));
         services.knows(hold(paying, "COMMITTED"));
         services.knows(hold(paid, "COMMITTED"));
         services.knows(hold(delivered, "COMMITTED"));
-        services.knows(hold(backordered, "WAITING"));
+        services.knows(hold(backordered, "BACKORDERED"));
         services.knows(redemption(paid));
         services.knows(told(accepted, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
         services.knows(told(paid, "PAYMENT_REQUEST", "ORDER_PAID"));
@@ -179,7 +179,7 @@ class ShopAuditIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"HELD", "WAITING", "COMMITTED"})
+    @ValueSource(strings = {"HELD", "BACKORDERED", "COMMITTED"})
     void an_ended_order_that_holds_stock(String state) {
         var order = ended();
         services.knows(orderIs(order, "STOCK_OUT"));

@@ -41,7 +41,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
@@ -52,7 +52,7 @@ import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.SagaReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockLost;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
@@ -281,7 +281,7 @@ class DeciderTest {
         assertThat(decision.saga().state()).isEqualTo(SagaState.AWAIT_STOCK);
         assertThat(decision.messages())
                 .containsExactly(
-                        new OrderAwaitingStock(
+                        new OrderBackordered(
                                 order.orderId(),
                                 2,
                                 order.customerId(),
@@ -1168,8 +1168,8 @@ class DeciderTest {
                 heldUntil);
     }
 
-    private static StockAwaited awaited(OrderPlaced order, int position) {
-        return new StockAwaited(
+    private static StockBackordered awaited(OrderPlaced order, int position) {
+        return new StockBackordered(
                 command(order, "check-stock", "forward"),
                 order.orderId(),
                 WINE,

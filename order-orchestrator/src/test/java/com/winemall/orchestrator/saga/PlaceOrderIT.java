@@ -28,7 +28,7 @@ import com.winemall.contracts.Shortage;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
@@ -248,17 +248,17 @@ class PlaceOrderIT {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrderThatWaits());
 
         mall.reply("third", awaited(order, 3));
-        mall.awaitOutcome(order, OrderAwaitingStock.class);
+        mall.awaitOutcome(order, OrderBackordered.class);
         assertThat(saga(order).state()).isEqualTo(SagaState.AWAIT_STOCK);
         mall.reply("first", awaited(order, 1));
-        var places = mall.awaitOutcomes(2, order, OrderAwaitingStock.class);
+        var places = mall.awaitOutcomes(2, order, OrderBackordered.class);
         var heldUntil = clock.instant().plus(RESERVATION_WINDOW).plus(BUDGET_AND_MARGIN);
         mall.reply(mall.reserved(order, true, heldUntil));
         var completed = mall.awaitOutcome(order, OrderCompleted.class);
 
         assertThat(places)
                 .containsExactly(
-                        new OrderAwaitingStock(
+                        new OrderBackordered(
                                 order.orderId(),
                                 2,
                                 order.customerId(),
@@ -266,7 +266,7 @@ class PlaceOrderIT {
                                 LocalizedText.of("Almaviva"),
                                 3,
                                 order.waitUntil()),
-                        new OrderAwaitingStock(
+                        new OrderBackordered(
                                 order.orderId(),
                                 3,
                                 order.customerId(),

@@ -129,7 +129,7 @@ class FulfilmentController {
             description =
                     """
                     The order's customer or staff can update the address while the order is
-                    `RESERVED`, `NOTPAYED` or `PREPARING`, until it is packed. The price is
+                    `BACKORDERED`, `NOTPAYED` or `PREPARING`, until it is packed. The price is
                     unchanged. For a paid order, the customer is notified by email.
 
                     - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.

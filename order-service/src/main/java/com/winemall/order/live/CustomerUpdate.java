@@ -20,7 +20,7 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
                 new Frame(
                         Kind.ORDER,
                         order.id().value(),
-                        order.status().toString(),
+                        order.status().name(),
                         order.reason() == null ? null : order.reason().name(),
                         order.position() == null ? null : order.position().longValue(),
                         order.updatedAt(),

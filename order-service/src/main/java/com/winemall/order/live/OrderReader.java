@@ -126,7 +126,7 @@ final class OrderReader extends Worker {
                 new Frame(
                         Frame.Kind.ORDER,
                         order.id().value(),
-                        order.status().toString(),
+                        order.status().name(),
                         reason == null ? null : reason.name(),
                         order.position(),
                         order.updatedAt()));

@@ -100,10 +100,10 @@ public class OrderLimitPolicy {
                     isByStaff.test(order)
                             ? Optional.<Bottles>empty()
                             : limitExceededBy(bottles, order.customerId());
-            if (isBackorder(order) && units + line.quantity() > limits.reservedUnitsMax()) {
+            if (isBackorder(order) && units + line.quantity() > limits.backorderUnitsMax()) {
                 refused.put(
                         order.id(),
-                        new Outcome.TooManyBackordered(units, limits.reservedUnitsMax()));
+                        new Outcome.TooManyBackordered(units, limits.backorderUnitsMax()));
             } else if (lapsedAt != null) {
                 refused.put(order.id(), new Outcome.Paused(lapsedAt.plus(limits.pause())));
             } else if (exceeded.isPresent()) {

@@ -138,7 +138,7 @@ class LiveIT {
         var order = shop.placed();
 
         shop.saga.backorder(order, 7);
-        var place = page.awaitFrame("queue", order, "RESERVED");
+        var place = page.awaitFrame("queue", order, "BACKORDERED");
         shop.accept(order);
         var payable = page.awaitFrame("order", order, "NOTPAYED");
         assertThat(payable.get("order"))
@@ -151,7 +151,7 @@ class LiveIT {
         assertThat(Instant.parse(ended.get("at").asString()))
                 .isBefore(TestClock.now().plusSeconds(5));
         assertThat(page.statuses("order", order))
-                .containsExactly("RESERVED", "NOTPAYED", "CANCELLED");
+                .containsExactly("BACKORDERED", "NOTPAYED", "CANCELLED");
     }
 
     @Test

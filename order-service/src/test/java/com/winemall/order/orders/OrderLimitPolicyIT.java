@@ -38,7 +38,7 @@ class OrderLimitPolicyIT {
     }
 
     @Test
-    void orders_and_reservations_do_not_deadlock_with_those_of_another_instance() {
+    void orders_and_backorders_do_not_deadlock_with_those_of_another_instance() {
         var customers =
                 jdbc.sql(
                                 """

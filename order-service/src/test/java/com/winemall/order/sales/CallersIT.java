@@ -81,8 +81,8 @@ class CallersIT {
         assertThat(orderFor(stranger, lines(1, ""), "1").code()).isEqualTo("CUSTOMER_NOT_FOUND");
         assertThat(orderFor(users.add("Park", false), lines(1, ""), "2").code())
                 .isEqualTo("EMAIL_NOT_CONFIRMED");
-        assertThat(orderFor(kim, lines(13, ",\"whenOutOfStock\":\"RESERVE\""), "3").code())
-                .isEqualTo("RESERVATION_LIMIT_REACHED");
+        assertThat(orderFor(kim, lines(13, ",\"whenOutOfStock\":\"BACKORDER\""), "3").code())
+                .isEqualTo("BACKORDER_LIMIT_REACHED");
         assertThat(orderFor(kim, lines(1, ",\"termsVersion\":\"1\""), "4").values("field"))
                 .containsExactly("termsVersion");
         assertThat(shop.as(lee.id()).post(of(kim, "/orders"), lines(1, "")).code())

@@ -461,7 +461,7 @@ class SettingsIT {
     void limits_and_the_age_check_apply_to_the_next_order() {
         save(
                         "limits",
-                        "{\"bottlesMax\":2,\"lapsedOrdersMax\":0,\"pause\":\"PT1H\",\"reservedUnitsMax\":1}")
+                        "{\"bottlesMax\":2,\"lapsedOrdersMax\":0,\"pause\":\"PT1H\",\"backorderUnitsMax\":1}")
                 .expect(200);
         assertThat(shop.order("").code()).isEqualTo("UNPAID_LIMIT_REACHED");
 
@@ -574,10 +574,10 @@ class SettingsIT {
                     vat          | {"percent":-1}                                                        | percent
                     vat          | {"percent":5.555}                                                     | percent
                     vat          | {}                                                                    | percent
-                    limits       | {"bottlesMax":"2","lapsedOrdersMax":0,"pause":"PT1H","reservedUnitsMax":1} | bottlesMax
-                    limits       | {"bottlesMax":2.5,"lapsedOrdersMax":0,"pause":"PT1H","reservedUnitsMax":1} | bottlesMax
-                    limits       | {"bottlesMax":2,"lapsedOrdersMax":1001,"pause":"PT1H","reservedUnitsMax":1} | lapsedOrdersMax
-                    limits       | {"bottlesMax":2,"lapsedOrdersMax":0,"pause":null,"reservedUnitsMax":1} | pause
+                    limits       | {"bottlesMax":"2","lapsedOrdersMax":0,"pause":"PT1H","backorderUnitsMax":1} | bottlesMax
+                    limits       | {"bottlesMax":2.5,"lapsedOrdersMax":0,"pause":"PT1H","backorderUnitsMax":1} | bottlesMax
+                    limits       | {"bottlesMax":2,"lapsedOrdersMax":1001,"pause":"PT1H","backorderUnitsMax":1} | lapsedOrdersMax
+                    limits       | {"bottlesMax":2,"lapsedOrdersMax":0,"pause":null,"backorderUnitsMax":1} | pause
                     age          | {"adultCheck":"NEVER"}                                                | adultCheck
                     merchant     | {"phone":"01234567890123456789012345678901234567890"}                 | phone
                     """)

@@ -49,7 +49,7 @@ class StockFacts {
                 from stock_hold
                 where order_id > :after
                   and (:all or order_id = any(:ids::uuid[]))
-                  and (state in ('WAITING', 'COMMITTED')
+                  and (state in ('BACKORDERED', 'COMMITTED')
                        or state = 'HELD' and expires_at > :now)
                 group by order_id
                 order by order_id

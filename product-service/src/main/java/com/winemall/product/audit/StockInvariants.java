@@ -223,13 +223,13 @@ class StockInvariants {
     @Bean
     Invariant backordersAreCountedRight() {
         return new Invariant(
-                AuditRule.QUEUE_IS_COUNTED,
+                AuditRule.BACKORDERS_ARE_COUNTED,
                 """
                 select s.product_id,
                        s.product_id || ': ' || s.waiting || ' counted, ' || count(h.order_id)
                        || ' backordered'
                 from stock s
-                left join stock_hold h on h.product_id = s.product_id and h.state = 'WAITING'
+                left join stock_hold h on h.product_id = s.product_id and h.state = 'BACKORDERED'
                 where (:all or s.product_id = any(:ids::uuid[]))
                 group by s.product_id
                 having s.waiting <> count(h.order_id)

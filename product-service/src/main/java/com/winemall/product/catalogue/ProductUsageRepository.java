@@ -53,7 +53,7 @@ public class ProductUsageRepository {
     List<ProductId> everOrdered(Collection<ProductId> ids) {
         return jdbc.sql(
                         "select id from unnest(:ids::uuid[]) as id where "
-                                + hasHold("id", "state not in ('HELD', 'WAITING')"))
+                                + hasHold("id", "state not in ('HELD', 'BACKORDERED')"))
                 .param("ids", texts(ids, ProductId::value))
                 .query((row, _) -> new ProductId(row.getObject("id", UUID.class)))
                 .list();
@@ -66,7 +66,7 @@ public class ProductUsageRepository {
         return """
         num_nonnulls(
             (select min(expires_at) from stock_hold where product_id = %1$s and state = 'HELD'),
-            (select min(queue_seq) from stock_hold where product_id = %1$s and state = 'WAITING'),
+            (select min(backorder_seq) from stock_hold where product_id = %1$s and state = 'BACKORDERED'),
             (select true from stock_hold where product_id = %1$s and %2$s
              order by state, sent limit 1)) > 0
         """

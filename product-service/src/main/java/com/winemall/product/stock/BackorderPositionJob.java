@@ -19,7 +19,7 @@ class BackorderPositionJob implements PollingJob {
 
     @Override
     public String jobName() {
-        return "queue-positions";
+        return "backorder-positions";
     }
 
     @Override
@@ -30,7 +30,7 @@ class BackorderPositionJob implements PollingJob {
     @Override
     public String dueCondition() {
         return """
-        (select true from stock_hold where state = 'WAITING' order by product_id, queue_seq limit 1)
+        (select true from stock_hold where state = 'BACKORDERED' order by product_id, backorder_seq limit 1)
         """;
     }
 
@@ -39,7 +39,7 @@ class BackorderPositionJob implements PollingJob {
         var moved = stocks.updatePositions(max);
         outbox.add(
                 moved.stream()
-                        .map(ReservationReplies::ofWaiting)
+                        .map(ReservationReplies::ofPosition)
                         .map(StockReplies::outgoing)
                         .toList());
         return moved.size();

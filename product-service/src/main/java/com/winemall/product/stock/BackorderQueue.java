@@ -28,9 +28,9 @@ final class BackorderQueue {
     void serve(Stock stock) {
         shortages.settle(stock);
         for (var head = stock.head(); head != null; head = stock.head()) {
-            if (!(head.state() instanceof State.Waiting waiting)) {
+            if (!(head.state() instanceof State.Backordered waiting)) {
                 throw new IllegalStateException(
-                        head + " is in the backorder queue, but not WAITING");
+                        head + " is in the backorder queue, but not BACKORDERED");
             }
             earmarks.fill(stock, waiting.sequence());
             boolean tooLate = !now.isBefore(waiting.waitUntil());

@@ -85,7 +85,7 @@ public record Hold(
         ///   leave the queue
         /// @param position the one-based position last reported to the customer
         /// @param holdWhenServed how long the units are held once they are there
-        record Waiting(long sequence, int position, Instant waitUntil, Duration holdWhenServed)
+        record Backordered(long sequence, int position, Instant waitUntil, Duration holdWhenServed)
                 implements State {}
 
         /// There were too few units. The refusal is stored, so that a repeated command gets the

@@ -8,7 +8,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockTaken;
@@ -46,7 +46,7 @@ final class ReservationReplies {
                 case State.Taken _ -> {
                     return new StockTaken(commandId, orderId);
                 }
-                case State.Waiting waiting -> {
+                case State.Backordered waiting -> {
                     return awaited(hold, waiting);
                 }
                 case State.Refused(var why, var available) -> {
@@ -70,7 +70,7 @@ final class ReservationReplies {
     }
 
     /// The reply for a backorder that has moved up.
-    static StockReply ofWaiting(Hold hold) {
+    static StockReply ofPosition(Hold hold) {
         return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of());
     }
 
@@ -79,8 +79,8 @@ final class ReservationReplies {
         return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of(hold.productId(), stock));
     }
 
-    private static StockReply awaited(Hold hold, State.Waiting waiting) {
-        return new StockAwaited(
+    private static StockReply awaited(Hold hold, State.Backordered waiting) {
+        return new StockBackordered(
                 hold.commandId(),
                 hold.orderId(),
                 hold.productId(),

@@ -116,7 +116,7 @@ final class ReservationRules {
                             productId,
                             quantity,
                             stock.price(),
-                            new State.Waiting(
+                            new State.Backordered(
                                     sequence,
                                     stock.waiting(),
                                     command.waitUntil(),
@@ -144,7 +144,7 @@ final class ReservationRules {
                 quantity,
                 stock == null ? null : stock.title(),
                 unitPrice,
-                state instanceof State.Waiting,
+                state instanceof State.Backordered,
                 state);
     }
 

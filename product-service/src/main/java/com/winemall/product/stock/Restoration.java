@@ -69,7 +69,7 @@ final class Restoration {
                     returns.giveBack(hold, hold.quantity());
                     sellAnew(stock, line);
                 }
-                case State.Waiting _ -> {
+                case State.Backordered _ -> {
                     stock.removeBackorder(hold);
                     holds.put(hold.to(new State.Released()));
                     sellAnew(stock, line);

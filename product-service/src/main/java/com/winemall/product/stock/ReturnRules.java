@@ -138,7 +138,7 @@ final class ReturnRules {
                 giveBack(hold, hold.quantity());
                 backorders.serve(stock(hold.productId()));
             }
-            case State.Waiting _ -> {
+            case State.Backordered _ -> {
                 var stock = stock(hold.productId());
                 stock.removeBackorder(hold);
                 holds.put(hold.to(new State.Released()));

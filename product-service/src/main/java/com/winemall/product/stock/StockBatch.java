@@ -144,7 +144,7 @@ public final class StockBatch {
 
     private boolean canExtend(Hold hold, ExtendHold command) {
         return hold.state() instanceof State.Held(var expiresAt)
-                && (command.despiteQueue()
+                && (command.despiteBackorders()
                         || expiresAt.equals(command.until())
                         || stock(hold.productId()).waiting() == 0);
     }

@@ -38,10 +38,10 @@ class StockGauges {
         Gauge.builder("winemall.stock.holds.overdue", () -> latest.get().overdue())
                 .description("holds that have expired and were not ended")
                 .register(meters);
-        Gauge.builder("winemall.stock.queue.waiting", () -> latest.get().waiting())
+        Gauge.builder("winemall.stock.backorders", () -> latest.get().waiting())
                 .description("backorders")
                 .register(meters);
-        Gauge.builder("winemall.stock.queue.oldest.age", this::longestWait)
+        Gauge.builder("winemall.stock.backorders.oldest.age", this::longestWait)
                 .description("time since the first of them joined the backorder queue")
                 .baseUnit("seconds")
                 .register(meters);

@@ -4,7 +4,7 @@ import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.Outgoing;
 
@@ -19,7 +19,7 @@ final class StockReplies {
         var id = reply.commandId() + "/" + reply.getClass().getSimpleName();
         return Outgoing.to(
                 Topics.ORCHESTRATOR_REPLIES,
-                reply instanceof StockAwaited awaited ? id + "/" + awaited.position() : id,
+                reply instanceof StockBackordered backorder ? id + "/" + backorder.position() : id,
                 reply);
     }
 

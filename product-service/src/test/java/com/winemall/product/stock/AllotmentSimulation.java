@@ -74,7 +74,7 @@ class AllotmentSimulation {
                         "StockRejected of a sale",
                         "StockReserved",
                         "StockRejected",
-                        "StockAwaited",
+                        "StockBackordered",
                         "StockCommitted",
                         "StockLost",
                         "HoldExtended",

@@ -124,7 +124,7 @@ class AllotmentTest {
     }
 
     @Test
-    void missing_units_come_after_earlier_reservations_and_before_later_ones() {
+    void missing_units_come_after_earlier_backorders_and_before_later_ones() {
         stocks.put(ALMAVIVA, 0);
         handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
         assertThat(earmark(ALMAVIVA, 4, 1)).isZero();

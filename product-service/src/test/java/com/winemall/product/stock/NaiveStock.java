@@ -30,7 +30,7 @@ import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
 import com.winemall.contracts.reply.StockReply.StockRejected;
@@ -180,7 +180,7 @@ final class NaiveStock {
 
     private List<Owner> line(ProductId wine) {
         return owners.values().stream()
-                .filter(it -> it.state == State.WAITING && it.wine.equals(wine))
+                .filter(it -> it.state == State.BACKORDERED && it.wine.equals(wine))
                 .toList();
     }
 
@@ -293,7 +293,7 @@ final class NaiveStock {
             if (line(owner.wine).isEmpty()) {
                 openUnits.put(owner.wine, free(owner.wine));
             }
-            owner.state = State.WAITING;
+            owner.state = State.BACKORDERED;
             owner.position = line(owner.wine).size() + 1;
         } else {
             owner.refuse(CancelReason.STOCK_OUT, available);
@@ -330,7 +330,7 @@ final class NaiveStock {
                         _ -> new Owner(null, line.productId(), line.quantity(), null, 0));
         switch (owner.state) {
             case NONE -> owner.state = last;
-            case HELD, WAITING -> owner.state = State.RELEASED;
+            case HELD, BACKORDERED -> owner.state = State.RELEASED;
             case COMMITTED -> {
                 owner.state = last;
                 onHand.merge(owner.wine, owner.quantity, Integer::sum);
@@ -363,7 +363,7 @@ final class NaiveStock {
     private enum State {
         NONE,
         HELD,
-        WAITING,
+        BACKORDERED,
         REFUSED,
         COMMITTED,
         EXPIRED,
@@ -455,8 +455,8 @@ final class NaiveStock {
                                                 quantity)),
                                 isBackorder,
                                 heldUntil);
-                case WAITING ->
-                        new StockAwaited(
+                case BACKORDERED ->
+                        new StockBackordered(
                                 asked.commandId(),
                                 asked.orderId(),
                                 wine,

@@ -159,14 +159,14 @@ final class RememberedStocks {
         copy.loadBackorders(
                 allHolds().stream()
                         .filter(hold -> hold.productId().equals(stock.productId()))
-                        .filter(hold -> hold.state() instanceof State.Waiting)
+                        .filter(hold -> hold.state() instanceof State.Backordered)
                         .sorted(Comparator.comparingLong(RememberedStocks::place))
                         .toList());
         return copy;
     }
 
     private static long place(Hold hold) {
-        return hold.state() instanceof State.Waiting waiting ? waiting.sequence() : 0;
+        return hold.state() instanceof State.Backordered waiting ? waiting.sequence() : 0;
     }
 
     private Collection<Hold> allHolds() {

@@ -25,7 +25,7 @@ import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
 import com.winemall.contracts.reply.StockReply.StockRejected;
@@ -447,7 +447,7 @@ class StockBatchTest {
     }
 
     @Test
-    void units_that_were_free_when_a_reservation_joined_stay_for_sale() {
+    void units_that_were_free_when_a_backorder_joined_stay_for_sale() {
         stocks.put(ALMAVIVA, 10);
 
         assertThat(waitFor(order(1), units(ALMAVIVA, 999))).isEqualTo(awaited(order(1), 1));
@@ -844,8 +844,8 @@ class StockBatchTest {
                 reserveId(order), order, CancelReason.STOCK_OUT, List.of(shortages));
     }
 
-    private static StockAwaited awaited(OrderId order, int position) {
-        return new StockAwaited(
+    private static StockBackordered awaited(OrderId order, int position) {
+        return new StockBackordered(
                 reserveId(order),
                 order,
                 ALMAVIVA,

@@ -436,7 +436,7 @@ class StorefrontIT extends ShoppingTest {
 
         var order = page.waitForRequest("**/api/orders", button("Join the waitlist")::click);
 
-        assertThat(order.postData()).contains("\"quantity\":4", "RESERVE");
+        assertThat(order.postData()).contains("\"quantity\":4", "BACKORDER");
     }
 
     @Test

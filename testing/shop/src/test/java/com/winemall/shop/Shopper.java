@@ -60,7 +60,7 @@ public final class Shopper {
 
     /// Places a backorder for a wine that has run out.
     public Order backorder(Wine wine) {
-        return order(wine, 1, Map.of("whenOutOfStock", "RESERVE")).awaitStatus("RESERVED");
+        return order(wine, 1, Map.of("whenOutOfStock", "BACKORDER")).awaitStatus("BACKORDERED");
     }
 
     /// Asks for one bottle of a release, an allocation or a ballot.

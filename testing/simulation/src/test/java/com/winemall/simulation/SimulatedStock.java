@@ -205,7 +205,7 @@ final class SimulatedStock implements SimulatedService {
     Following tick() {
         var now = now();
         for (var hold : holds.values()) {
-            if (hold.state() instanceof State.Waiting || hasExpired(hold, now)) {
+            if (hold.state() instanceof State.Backordered || hasExpired(hold, now)) {
                 return transaction((_, _) -> {});
             }
         }
@@ -287,10 +287,10 @@ final class SimulatedStock implements SimulatedService {
             loaded.loadBackorders(
                     holds.values().stream()
                             .filter(hold -> hold.productId().equals(stock.productId()))
-                            .filter(hold -> hold.state() instanceof State.Waiting)
+                            .filter(hold -> hold.state() instanceof State.Backordered)
                             .sorted(
                                     Comparator.comparing(
-                                            hold -> ((State.Waiting) hold.state()).sequence()))
+                                            hold -> ((State.Backordered) hold.state()).sequence()))
                             .toList());
         }
         return loaded;

@@ -631,7 +631,7 @@ final class World {
         var state = stock.stateOf(id);
         require(
                 !(state instanceof State.Held
-                        || state instanceof State.Waiting
+                        || state instanceof State.Backordered
                         || state instanceof State.Committed),
                 id,
                 "ended and its stock is " + state);

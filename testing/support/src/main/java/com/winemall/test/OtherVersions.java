@@ -32,11 +32,11 @@ public final class OtherVersions {
             """
             RedeemCoupon ReturnCoupon CouponAssigned CouponQueued
             CouponRedeemed CouponRejected CouponReturned
-            StockAwaited StockCommitted StockLost StockRejected StockRejected.released-before
+            StockBackordered StockCommitted StockLost StockRejected StockRejected.released-before
             StockReleased StockReserved StockReturned
             OrderPlaced OrderPlaced.bare PaymentAuthorized PaymentTimedOut OrderPaid OrderShipped
             OrderDelivered OrderRefunded OrderCancelRequested OrderCancelRequested.bare
-            OrderAwaitingStock OrderCompleted OrderCompleted.bare OrderStockCommitted
+            OrderBackordered OrderCompleted OrderCompleted.bare OrderStockCommitted
             OrderCanceled OrderCanceled.bare OrderCanceled.product-not-found
             AllotStock AllotStock.bare AllotStock.item EarmarkStock.item ReturnAllotment
             StockAllotted AllotmentRejected AllotmentReturned

@@ -31,7 +31,7 @@ public sealed interface CouponEvent extends Message {
             long version,
             CouponCode couponCode,
             String campaignName,
-            boolean fromQueue,
+            boolean fromWaitlist,
             Instant validUntil,
             Instant at)
             implements CouponEvent {}

@@ -67,8 +67,8 @@ public sealed interface OrderOutcome extends Message {
     /// The order is backordered. Resent when its position changes.
     ///
     /// @param position the 1-based position in the backorder queue
-    @WireName("OrderAwaitingStock")
-    record OrderAwaitingStock(
+    @WireName("OrderBackordered")
+    record OrderBackordered(
             OrderId orderId,
             long version,
             CustomerId customerId,

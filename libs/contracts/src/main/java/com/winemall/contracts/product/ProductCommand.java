@@ -17,14 +17,14 @@ public sealed interface ProductCommand extends Message
     /// Extend an order's stock hold, unless there are backorders for one of its products.
     ///
     /// @param until the new expiry; a hold that already expires later is unchanged
-    /// @param despiteQueue whether the shop has granted the time, so that backorders do not matter
+    /// @param despiteBackorders whether the shop has granted the time, so that backorders do not matter
     @WireName("ExtendHold")
     record ExtendHold(
             CommandId commandId,
             OrderId orderId,
             List<OrderLine> lines,
             Instant until,
-            boolean despiteQueue)
+            boolean despiteBackorders)
             implements ProductCommand {
         public ExtendHold {
             lines = List.copyOf(lines);

@@ -16,14 +16,14 @@ public sealed interface StockReply extends SagaReply {
 
     /// All lines of the order are reserved.
     ///
-    /// @param fromQueue whether the order was backordered
+    /// @param fromBackorder whether the order was backordered
     /// @param heldUntil when the hold expires
     @WireName("StockReserved")
     record StockReserved(
             CommandId commandId,
             OrderId orderId,
             List<PricedLine> lines,
-            boolean fromQueue,
+            boolean fromBackorder,
             Instant heldUntil)
             implements StockReply {
         public StockReserved {
@@ -49,8 +49,8 @@ public sealed interface StockReply extends SagaReply {
     /// or `StockRejected` with the same command ID.
     ///
     /// @param position the 1-based position in the backorder queue
-    @WireName("StockAwaited")
-    record StockAwaited(
+    @WireName("StockBackordered")
+    record StockBackordered(
             CommandId commandId,
             OrderId orderId,
             ProductId productId,

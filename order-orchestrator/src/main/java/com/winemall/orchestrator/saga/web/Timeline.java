@@ -40,7 +40,7 @@ import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
-import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
 import com.winemall.contracts.reply.StockReply.StockReduced;
@@ -142,11 +142,11 @@ final class Timeline {
         switch (reply) {
             case StockReserved it ->
                     tell(
-                            it.fromQueue()
+                            it.fromBackorder()
                                     ? TimelineCode.BACKORDER_FILLED
                                     : TimelineCode.STOCK_RESERVED,
                             Bottles.sum(it.lines(), PricedLine::bottles).count());
-            case StockAwaited it ->
+            case StockBackordered it ->
                     tell(
                             TimelineCode.BACKORDERED,
                             texts.of(it.title()),

@@ -9,7 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.orchestrator.OpenTransaction;
@@ -156,7 +156,7 @@ class PollIT {
                         && lag(REPLIES_GROUP, "orchestrator.replies") == 0);
 
         assertThat(rows(still)).isEqualTo(before);
-        assertThat(mall.awaitOutcomes(2, waiting, OrderAwaitingStock.class))
+        assertThat(mall.awaitOutcomes(2, waiting, OrderBackordered.class))
                 .as("it is told its place again")
                 .allSatisfy(told -> assertThat(told.position()).isEqualTo(1));
         for (var order : orders) {

@@ -21,7 +21,7 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.StockCommand.CommitStock;
@@ -343,7 +343,7 @@ class OperatorIT {
             clock.advance(REPLY_TIMEOUT.multipliedBy(1 << (asked - 2)));
             mall.awaitCommands(asked, order, ReserveStock.class);
             mall.reply("asked " + asked, awaited(order, 1));
-            mall.awaitOutcomes(asked, order, OrderAwaitingStock.class);
+            mall.awaitOutcomes(asked, order, OrderBackordered.class);
         }
 
         assertThat(saga(order).at("/pendingCommand/attempts").asInt()).isEqualTo(7);

@@ -45,7 +45,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
@@ -537,12 +537,12 @@ class TimelineIT {
     }
 
     @Test
-    void an_order_in_a_queue() {
+    void a_backorder() {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrderThatWaits());
         mall.reply("first", awaited(order, 3));
         mall.reply("again", awaited(order, 3));
         mall.reply("nearer", awaited(order, 1));
-        mall.awaitOutcomes(3, order, OrderAwaitingStock.class);
+        mall.awaitOutcomes(3, order, OrderBackordered.class);
         var heldUntil = clock.instant().plus(RESERVATION_WINDOW).plus(BUDGET_AND_MARGIN);
         mall.reply(mall.reserved(order, true, heldUntil));
         mall.awaitOutcome(order, OrderCompleted.class);

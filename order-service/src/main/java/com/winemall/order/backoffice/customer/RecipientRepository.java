@@ -93,11 +93,11 @@ class RecipientRepository {
     private static String candidates(String field) {
         return """
         select id, customer_id, fulfilment from customer_order
-        where status not in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING', 'PREPARING')
+        where status not in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING', 'PREPARING')
           and suffixes(%s) @@ (select containing(:part))
         union all
         select id, customer_id, fulfilment from customer_order
-        where status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING', 'PREPARING')
+        where status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING', 'PREPARING')
         """
                 .formatted(field);
     }

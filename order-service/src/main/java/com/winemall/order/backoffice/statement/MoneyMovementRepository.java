@@ -236,7 +236,7 @@ public class MoneyMovementRepository {
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 sale == null ? null : new SaleId(sale),
-                OrderStatus.of(row.getString("status")).isEnded(),
+                OrderStatus.valueOf(row.getString("status")).isEnded(),
                 RecordMapper.read(row, Bill.class),
                 row.getLong("kept_for_box"),
                 RecordMapper.read(row, PaidOrder.Destination.class),

@@ -44,7 +44,7 @@ class FormerCustomerCleanupJob {
             select id
             from former_customer
             join customer_order using (customer_id)
-            where status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PREPARING', 'READY')
+            where status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PREPARING', 'READY')
             """;
 
     private static final String WITH_PERSONAL_DATA =

@@ -175,7 +175,7 @@ class JdbcOrderRepository implements OrderRepository {
                         """
                         select id
                         from customer_order
-                        where status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING', 'PREPARING', 'READY')
+                        where status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING', 'PREPARING', 'READY')
                           and coalesce(pickup ->> 'storeId', fulfilment ->> 'storeId')::uuid in (:stores)
                         """)
                 .param("stores", stores.stream().map(StoreId::value).toList())

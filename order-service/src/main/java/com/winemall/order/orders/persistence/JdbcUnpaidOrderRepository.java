@@ -112,8 +112,8 @@ class JdbcUnpaidOrderRepository implements UnpaidOrderRepository {
                         from customer_order
                         cross join jsonb_array_elements(lines) as line
                         where customer_id = any(:customers::uuid[])
-                          and status in ('PENDING', 'RESERVED')
-                          and when_out_of_stock = 'RESERVE'
+                          and status in ('PENDING', 'BACKORDERED')
+                          and when_out_of_stock = 'BACKORDER'
                           and sale_id is null
                         group by customer_id, product
                         """)

@@ -217,7 +217,7 @@ final class OrderRowMapper {
         return new OrderBuilder(
                         checkout,
                         bill,
-                        OrderStatus.of(row.getString("status")),
+                        OrderStatus.valueOf(row.getString("status")),
                         row.getLong("version"),
                         instant(row, "updated_at"))
                 .reason(convert(row.getString("reason"), CancelReason::valueOf))
@@ -279,7 +279,7 @@ final class OrderRowMapper {
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 new Placement.Terms(
                         OrderOrigin.of(row.getString("origin")),
-                        WhenOutOfStock.of(row.getString("when_out_of_stock")),
+                        WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
                         convert(row.getObject("sale_id", UUID.class), SaleId::new),
                         convert(
                                 row.getObject("reservation_seconds", Long.class),

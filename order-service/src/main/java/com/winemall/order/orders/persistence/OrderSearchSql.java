@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class OrderSearchSql {
 
     /// The search indexes leave these orders out, so that a checkout does not write to them.
-    static final String IS_UNPAID = "status in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING')";
+    static final String IS_UNPAID = "status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING')";
 
     /// The predicate of the search indexes.
-    static final String IS_INDEXED = "status not in ('PENDING', 'RESERVED', 'NOTPAYED', 'PAYING')";
+    static final String IS_INDEXED = "status not in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING')";
 
     /// All keys that `order_search_keys` may have for an order that matches [#HAS_NUMBER].
     private static final String NUMBER_KEYS =

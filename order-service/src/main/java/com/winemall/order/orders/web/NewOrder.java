@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param lines the line items
 /// @param couponCode the code of one of the customer's coupons, or a discount code
-/// @param whenOutOfStock what to do if stock is insufficient: `CANCEL` (the default), or `RESERVE`
+/// @param whenOutOfStock what to do if stock is insufficient: `CANCEL` (the default), or `BACKORDER`
 ///   to place a backorder
 /// @param fulfilment the pick-up or delivery choice
 /// @param termsVersion the version of the terms of sale shown to the customer; defaults to the
@@ -53,7 +53,7 @@ record NewOrder(
     void requireOneLineToBackorder() {
         if (whenOutOfStock == WhenOutOfStock.BACKORDER && lines.size() != 1) {
             throw ProblemException.invalid(
-                    "lines", "must be exactly one with whenOutOfStock RESERVE");
+                    "lines", "must be exactly one with whenOutOfStock BACKORDER");
         }
     }
 }

@@ -112,7 +112,7 @@ class OfflinePaymentController {
         "409 FULFILMENT_NOT_POSSIBLE",
         "409 NOT_PAYABLE",
         "409 ORDERING_PAUSED",
-        "409 RESERVATION_LIMIT_REACHED",
+        "409 BACKORDER_LIMIT_REACHED",
         "409 SHOP_ON_HOLIDAY",
         "409 TOTAL_ROSE",
         "409 UNPAID_LIMIT_REACHED",

@@ -68,7 +68,7 @@ class OrderController {
                     seconds for the outcome (maximum 30).
 
                     **Items.** An order has 1 to 20 lines of 1 to 999 units each. `whenOutOfStock:
-                    "RESERVE"` allows a backorder, which is limited to one line and requires a
+                    "BACKORDER"` allows a backorder, which is limited to one line and requires a
                     confirmed email address. A backorder's coupon is validated immediately, and
                     redeemed when the order is filled if it is still valid.
 
@@ -87,7 +87,7 @@ class OrderController {
                     that age, and send it as `confirmedAge` (18 to 25) here or with the payment
                     session. The field is optional, and the order keeps the first value.
 
-                    - `RESERVATION_LIMIT_REACHED` (with `max` and `reserved`): the customer would
+                    - `BACKORDER_LIMIT_REACHED` (with `max` and `backordered`): the customer would
                       exceed the backorder limit for the wine, 12 bottles or cases by default.
                     - `UNPAID_LIMIT_REACHED` (with `unpaid` and `limit`): the customer would exceed
                       the limit on unpaid bottles.
@@ -102,7 +102,7 @@ class OrderController {
         "409 COUNTRY_NOT_SERVED",
         "409 FULFILMENT_NOT_POSSIBLE",
         "409 ORDERING_PAUSED",
-        "409 RESERVATION_LIMIT_REACHED",
+        "409 BACKORDER_LIMIT_REACHED",
         "409 SHOP_ON_HOLIDAY",
         "409 SHOP_NOT_OPEN",
         "409 UNPAID_LIMIT_REACHED",

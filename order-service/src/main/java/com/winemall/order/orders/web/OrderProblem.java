@@ -39,8 +39,8 @@ public interface OrderProblem {
     Problem PAYMENTS_NOT_SET_UP =
             new Problem("PAYMENTS_NOT_SET_UP", 409, "The shop takes no payments yet");
     Problem BAD_SIGNATURE = new Problem("BAD_SIGNATURE", 401, "The signature is invalid");
-    Problem RESERVATION_LIMIT_REACHED =
-            new Problem("RESERVATION_LIMIT_REACHED", 409, "Too many bottles are reserved");
+    Problem BACKORDER_LIMIT_REACHED =
+            new Problem("BACKORDER_LIMIT_REACHED", 409, "Too many bottles are backordered");
     Problem FULFILMENT_NOT_POSSIBLE =
             new Problem(
                     "FULFILMENT_NOT_POSSIBLE",
@@ -94,10 +94,10 @@ public interface OrderProblem {
         return switch (refusal) {
             case PlaceOrder.Outcome.TooManyBackordered(int backordered, int max) ->
                     new ProblemException(
-                            RESERVATION_LIMIT_REACHED,
-                            "A customer can reserve %d bottles or cases of a wine, and you have reserved %d"
+                            BACKORDER_LIMIT_REACHED,
+                            "A customer can backorder %d bottles or cases of a wine, and you have backordered %d"
                                     .formatted(max, backordered),
-                            Map.of("max", max, "reserved", backordered));
+                            Map.of("max", max, "backordered", backordered));
             case PlaceOrder.Outcome.Closed(var holiday) -> holiday.refusal();
             case PlaceOrder.Outcome.InProgress _ -> IdempotencyService.inProgress();
             case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->

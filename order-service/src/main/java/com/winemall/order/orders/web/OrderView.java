@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// An order.
 ///
 /// @param id the order ID
-/// @param status the order status. `PENDING`: being processed. `RESERVED`: on backorder.
+/// @param status the order status. `PENDING`: being processed. `BACKORDERED`: on backorder.
 ///   `NOTPAYED`: awaiting payment. `PAYING`: payment in progress. `PREPARING`: paid. `SHIPPING`:
 ///   shipped. `READY`: ready for pick-up
 /// @param reason why the order ended without being fulfilled

@@ -229,7 +229,7 @@ class JdbcAllocationRepository implements AllocationRepository {
                 row.getInt("quantity"),
                 row.getString("request_key"),
                 AllocationOrder.State.of(
-                        OrderStatus.of(row.getString("status")),
+                        OrderStatus.valueOf(row.getString("status")),
                         row.getBoolean("has_units"),
                         row.getBoolean("has_written_off")));
     }

@@ -119,7 +119,7 @@ class SaleInvariants {
                               -- It grants an allocation request, or was refused when it should.
                               when 'NONE' then is_ended and ordered.status <> 'TIMEOUT'
                                   or exists (select from allocation_request where order_id = ordered.id)
-                              when 'ADMITTED' then is_unpaid and ordered.status <> 'RESERVED'
+                              when 'ADMITTED' then is_unpaid and ordered.status <> 'BACKORDERED'
                           or is_ended and has_units
                               when 'SOLD' then not is_unpaid and not is_ended
                             or is_reopened and has_units

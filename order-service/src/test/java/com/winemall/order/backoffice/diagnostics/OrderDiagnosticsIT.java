@@ -29,7 +29,7 @@ class OrderDiagnosticsIT {
         long before = orders.countPending();
 
         insert("PENDING", null);
-        insert("RESERVED", null);
+        insert("BACKORDERED", null);
 
         assertThat(orders.countPending()).isEqualTo(before + 1);
     }

@@ -304,7 +304,7 @@ class PossibleOrdersTest {
                             null));
         }
         outcomes.add(
-                new OrderOutcome.OrderAwaitingStock(
+                new OrderOutcome.OrderBackordered(
                         ID,
                         version,
                         CUSTOMER,

@@ -35,7 +35,7 @@ record HoldRow(
     static final String COLUMNS =
             """
             order_id, product_id, customer_id, sale_id, command_id, quantity, state, title,
-            unit_price, expires_at, queue_seq, announced_position, wait_until, hold_when_served,
+            unit_price, expires_at, backorder_seq, announced_position, wait_until, hold_when_served,
             reason, available, given_back, written_off
             """;
 
@@ -51,10 +51,10 @@ record HoldRow(
             case State.Refused(var reason, var available) ->
                     new HoldRow(
                             hold, "REFUSED", null, null, null, null, null, reason, available, 0, 0);
-            case State.Waiting waiting ->
+            case State.Backordered waiting ->
                     new HoldRow(
                             hold,
-                            "WAITING",
+                            "BACKORDERED",
                             null,
                             waiting.sequence(),
                             waiting.position(),
@@ -84,7 +84,7 @@ record HoldRow(
                 row.getInt("quantity"),
                 title == null ? null : TitleColumns.ofJson(title),
                 row.getLong("unit_price"),
-                row.getObject("queue_seq") != null,
+                row.getObject("backorder_seq") != null,
                 state(row));
     }
 
@@ -110,9 +110,9 @@ record HoldRow(
             case "REFUSED" ->
                     new State.Refused(
                             CancelReason.valueOf(row.getString("reason")), row.getInt("available"));
-            case "WAITING" ->
-                    new State.Waiting(
-                            row.getLong("queue_seq"),
+            case "BACKORDERED" ->
+                    new State.Backordered(
+                            row.getLong("backorder_seq"),
                             row.getInt("announced_position"),
                             instant(row, "wait_until"),
                             Duration.ofMillis(row.getLong("hold_when_served")));

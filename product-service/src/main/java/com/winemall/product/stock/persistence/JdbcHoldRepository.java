@@ -56,10 +56,10 @@ class JdbcHoldRepository {
                         cross join lateral (
                             select %1$s
                             from stock_hold
-                            where product_id = line.product and state = 'WAITING'
-                            order by queue_seq
+                            where product_id = line.product and state = 'BACKORDERED'
+                            order by backorder_seq
                             limit :headMax) as head
-                        order by product_id, queue_seq
+                        order by product_id, backorder_seq
                         """
                                 .formatted(HoldRow.COLUMNS))
                 .param("products", texts(stocks, Stock::productId))

@@ -30,7 +30,7 @@ class JdbcOpenOrderRepository implements OpenOrderRepository {
                 productId,
                 """
                 state = 'HELD'
-                or state = 'WAITING'
+                or state = 'BACKORDERED'
                 or state = 'COMMITTED' and not sent and quantity > given_back + written_off
                 """);
     }

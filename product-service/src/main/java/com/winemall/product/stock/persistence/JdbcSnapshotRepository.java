@@ -36,7 +36,7 @@ class JdbcSnapshotRepository {
                                       where product_id = s.product_id and units < wanted)
                       and (select min(expires_at) from stock_hold
                            where product_id = s.product_id and state = 'HELD' and expires_at <= :now) is null
-                 then concat_ws('/', p.xmin, s.version, s.queue_seq, s.for_sale) end
+                 then concat_ws('/', p.xmin, s.version, s.backorder_seq, s.for_sale) end
             """;
 
     private static final String READ_STOCKS =

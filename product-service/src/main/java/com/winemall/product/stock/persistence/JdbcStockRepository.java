@@ -185,13 +185,13 @@ class JdbcStockRepository implements StockRepository {
                                and (s.on_hand - s.held >= (select h.quantity
                                                            from stock_hold h
                                                            where h.product_id = s.product_id
-                                                             and h.state = 'WAITING'
-                                                           order by h.queue_seq
+                                                             and h.state = 'BACKORDERED'
+                                                           order by h.backorder_seq
                                                            limit 1)
                                     or exists (select 1
                                                from stock_hold h
                                                where h.product_id = s.product_id
-                                                 and h.state = 'WAITING'
+                                                 and h.state = 'BACKORDERED'
                                                  and h.wait_until <= :now)))
                         -- Random, so that backorder queues that cannot be served yet do not block the others.
                         order by random()
@@ -216,7 +216,7 @@ class JdbcStockRepository implements StockRepository {
                               where state = 'HELD') as held,
                              (select count(*) as waiting, min(created_at) as waiting_since
                               from stock_hold
-                              where state = 'WAITING') as waiting
+                              where state = 'BACKORDERED') as waiting
                         """)
                 .param("now", utc(now))
                 .param("soon", utc(soon))
@@ -233,14 +233,14 @@ class JdbcStockRepository implements StockRepository {
                         from (select order_id as moved_order, product_id as moved_product, position
                               from (select order_id, product_id, announced_position,
                                            row_number() over (partition by product_id
-                                                              order by queue_seq) as position
+                                                              order by backorder_seq) as position
                                     from stock_hold
-                                    where state = 'WAITING') line
+                                    where state = 'BACKORDERED') line
                               where position <> announced_position
                               limit :max) moved
                         where h.order_id = moved_order
                           and h.product_id = moved_product
-                          and h.state = 'WAITING'
+                          and h.state = 'BACKORDERED'
                         returning %s
                         """
                                 .formatted(HoldRow.COLUMNS))

@@ -21,7 +21,7 @@ final class StockBatchStatement {
             holds as (
                 insert into stock_hold (
                     order_id, product_id, customer_id, sale_id, command_id, quantity,
-                    state, title, unit_price, expires_at, queue_seq, announced_position,
+                    state, title, unit_price, expires_at, backorder_seq, announced_position,
                     wait_until, hold_when_served, reason, available, given_back, written_off, created_at, updated_at)
                 select *, :now, :now
                 from unnest(
@@ -50,13 +50,13 @@ final class StockBatchStatement {
                     waiting = changed.waiting,
                     open_units = changed.open_units,
                     for_sale = changed.for_sale,
-                    queue_seq = changed.queue_seq,
+                    backorder_seq = changed.backorder_seq,
                     version = changed.version
                 from unnest(:stocks::uuid[], :onHandChanges::integer[], :heldChanges::integer[],
                             :waitings::integer[], :openUnits::integer[],
                             :forSales::boolean[],
                             :lastSequences::bigint[], :versions::bigint[])
-                     as changed (product_id, on_hand, held, waiting, open_units, for_sale, queue_seq,
+                     as changed (product_id, on_hand, held, waiting, open_units, for_sale, backorder_seq,
                                  version)
                 where stock.product_id = changed.product_id and (select valid from validation)),
             movements as (

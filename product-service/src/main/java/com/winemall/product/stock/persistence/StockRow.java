@@ -18,7 +18,7 @@ final class StockRow {
     static final String COLUMNS =
             """
             s.product_id, p.title, p.pack_size, p.bottle_ml, p.price, s.on_hand, s.held, s.waiting,
-            s.missing, s.short_orders, s.shortage_version, s.open_units, s.for_sale, s.queue_seq,
+            s.missing, s.short_orders, s.shortage_version, s.open_units, s.for_sale, s.backorder_seq,
             s.version, p.reorder_quantity, coalesce(p.reorder_point, -1) as reorder_point
             """;
 
@@ -35,7 +35,7 @@ final class StockRow {
                         row.getInt("waiting"),
                         row.getInt("open_units"),
                         row.getBoolean("for_sale"),
-                        row.getLong("queue_seq"),
+                        row.getLong("backorder_seq"),
                         row.getLong("version"),
                         reorderQuantity == null
                                 ? null

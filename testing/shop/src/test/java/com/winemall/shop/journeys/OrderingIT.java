@@ -115,7 +115,7 @@ class OrderingIT extends Journey {
         merchant.receive(wine, 2);
         backorders.get(0).awaitStatus("NOTPAYED");
         backorders.get(1).pay();
-        assertThat(backorders.get(2).status()).isEqualTo("RESERVED");
+        assertThat(backorders.get(2).status()).isEqualTo("BACKORDERED");
 
         backorders.get(0).cancel();
         backorders.get(2).pay();

@@ -98,18 +98,18 @@ final class Crowd {
                 .body();
     }
 
-    /// The customers reserve a bottle, one after the other.
+    /// The customers backorder a bottle, one after the other.
     void placeBackorders(String product) {
         Map<String, Object> body =
                 Map.of(
                         "lines",
                         List.of(Map.of("productId", product, "quantity", 1)),
                         "whenOutOfStock",
-                        "RESERVE");
+                        "BACKORDER");
         for (var customer : customers) {
             isAnswered(customer, buyer -> order(buyer, body));
         }
-        showProgress("reserved", orders.size());
+        showProgress("backordered", orders.size());
     }
 
     /// All customers pay.

@@ -110,7 +110,7 @@ public final class ReplenishmentDemo extends Demo {
     private void somePlaceBackorders(Crowd backorders, String wine) {
         step("%d customers place a backorder for a bottle, one after the other.", BACKORDERS);
         backorders.placeBackorders(wine);
-        check("backorders (RESERVED)", BACKORDERS, backorders.count("RESERVED"));
+        check("backorders (BACKORDERED)", BACKORDERS, backorders.count("BACKORDERED"));
         check("backorders in the stock view", BACKORDERS, stock(wine, "waiting"));
     }
 
@@ -179,8 +179,8 @@ public final class ReplenishmentDemo extends Demo {
     }
 
     private static long served(Crowd backorders) {
-        backorders.hasNone("RESERVED");
-        return backorders.size() - backorders.count("RESERVED");
+        backorders.hasNone("BACKORDERED");
+        return backorders.size() - backorders.count("BACKORDERED");
     }
 
     private String advertised(String wine) {

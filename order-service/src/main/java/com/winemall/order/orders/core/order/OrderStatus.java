@@ -1,7 +1,5 @@
 package com.winemall.order.orders.core.order;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-
 /// The status that customers see. [OrderTransition] lists the allowed changes.
 public enum OrderStatus {
     /// The saga is deciding.
@@ -20,22 +18,6 @@ public enum OrderStatus {
     STOCK_OUT,
     TIMEOUT,
     CANCELLED;
-
-    private static final String BACKORDERED_ON_THE_WIRE = "RESERVED";
-
-    /// Reads what [#toString] writes.
-    ///
-    /// @throws IllegalArgumentException for any other text
-    public static OrderStatus of(String text) {
-        return text.equals(BACKORDERED_ON_THE_WIRE) ? BACKORDERED : valueOf(text);
-    }
-
-    /// Returns the name that the HTTP API, the tables and files have. Use it instead of `name()`.
-    @JsonValue
-    @Override
-    public String toString() {
-        return this == BACKORDERED ? BACKORDERED_ON_THE_WIRE : name();
-    }
 
     /// Whether the saga is still deciding.
     public boolean isUndecided() {

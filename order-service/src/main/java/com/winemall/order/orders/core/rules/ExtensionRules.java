@@ -83,7 +83,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
                 && !last.paymentDueAt().isBefore(deadline);
     }
 
-    private void askForHold(PaymentExtension extension, boolean despiteQueue) {
+    private void askForHold(PaymentExtension extension, boolean despiteBackorders) {
         batch.extensions.put(extension);
         if (order.offline().isReopened()) {
             // Committed stock does not expire, so product-service has nothing to extend.
@@ -101,7 +101,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
                         order.id(),
                         lines,
                         extension.paymentDueAt().plus(HOLD_MARGIN),
-                        despiteQueue));
+                        despiteBackorders));
     }
 
     /// @return false, with nothing changed, if the reply is stale or the order no longer awaits

@@ -2,7 +2,7 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
@@ -28,7 +28,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
             batch.reported.add(order.id());
         }
         switch (outcome) {
-            case OrderAwaitingStock awaiting when isAwaited -> backordered(awaiting);
+            case OrderBackordered awaiting when isAwaited -> backordered(awaiting);
             case OrderCompleted completed when isAwaited -> completed(completed);
             // The saga replies to a reopened order's next payment with the same outcome.
             case OrderStockCommitted committed when order.offline().isReopened() -> {
@@ -42,14 +42,14 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
             // An adjustment does not change the saga's version.
             case OrderStockReduced reduced ->
                     new AdjustmentRules(order, batch).stockSettled(reduced.orderVersion());
-            case OrderAwaitingStock _,
+            case OrderBackordered _,
                     OrderCompleted _,
                     OrderStockCommitted _,
                     OrderCanceled _ -> {}
         }
     }
 
-    private void backordered(OrderAwaitingStock awaiting) {
+    private void backordered(OrderBackordered awaiting) {
         order.outcomeApplied(awaiting.version());
         if (order.cancellation() == null) {
             var askAgainAt = batch.now.plus(batch.settings.times().backorderTimeout());

@@ -100,7 +100,7 @@ class DeadlineRulesTest {
 
         assertThat(present.batch.commands()).isEmpty();
         assertThat(away.batch.commands())
-                .extracting(ExtendHold::despiteQueue)
+                .extracting(ExtendHold::despiteBackorders)
                 .containsExactly(true);
         assertThat(holdIsExtended(away).order.paymentDueAt()).isEqualTo(day(6));
     }

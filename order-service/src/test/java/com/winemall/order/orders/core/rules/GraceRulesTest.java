@@ -35,7 +35,7 @@ class GraceRulesTest {
         assertThat(it.order.dueAt()).isEqualTo(DUE);
 
         var command = it.due().batch.commands().getFirst();
-        assertThat(command.despiteQueue()).isTrue();
+        assertThat(command.despiteBackorders()).isTrue();
         assertThat(it.order.paymentDueAt()).isEqualTo(DUE);
         assertThat(it.due().batch.commands()).as("resent").containsExactly(command);
 

@@ -28,7 +28,7 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.order.orders.core.StoredOrder;
@@ -333,8 +333,8 @@ class LockedOrderTest {
                         NOON));
     }
 
-    private static OrderAwaitingStock awaiting(long version, int position) {
-        return new OrderAwaitingStock(
+    private static OrderBackordered awaiting(long version, int position) {
+        return new OrderBackordered(
                 ID, version, CUSTOMER, ALMAVIVA, LocalizedText.of("Almaviva"), position, DUE);
     }
 

@@ -106,7 +106,7 @@ class OfflinePaymentRulesTest {
     void the_customer_is_told_once_the_stock_is_held_for_longer() {
         choose(AT_PICKUP, null);
         var command = stored.batch.commands().getFirst();
-        assertThat(command.despiteQueue()).isTrue();
+        assertThat(command.despiteBackorders()).isTrue();
         assertThat(stored.batch.events()).isEmpty();
         assertThat(stored.order.paymentDueAt()).isEqualTo(StoredOrder.DUE);
         choose(AT_PICKUP, null);

@@ -6,7 +6,7 @@ import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.PurchaseVat;
-import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.DestinationChange;
@@ -227,7 +227,7 @@ class VatRulesTest {
     void a_december_backorder_that_is_paid_in_january_has_the_new_rate_after_its_coupon() {
         var it = withRisingRates(PICKUP);
         it.after(
-                new OrderAwaitingStock(
+                new OrderBackordered(
                         StoredOrder.ID,
                         1,
                         StoredOrder.CUSTOMER,
