@@ -767,7 +767,7 @@ components:
           - lines
           - whenOutOfStock
           - paymentWindow
-          - reservationWindow
+          - unattendedPaymentWindow
           - waitUntil
           - placedAt
           - zone
@@ -793,7 +793,7 @@ components:
             type: string
             format: duration
             description: the time to pay, counted from the payment request
-          reservationWindow:
+          unattendedPaymentWindow:
             type: string
             format: duration
             description: the time to pay if the order was backordered
@@ -837,7 +837,7 @@ components:
             whenOutOfStock: BACKORDER
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             paymentWindow: PT5M
-            reservationWindow: PT30M
+            unattendedPaymentWindow: PT30M
             waitUntil: "2026-01-02T03:30:00Z"
             placedAt: "2026-01-02T03:04:05.006007Z"
             delivery:
@@ -860,7 +860,7 @@ components:
                 quantity: 1
             whenOutOfStock: CANCEL
             paymentWindow: PT5M
-            reservationWindow: PT30M
+            unattendedPaymentWindow: PT30M
             waitUntil: "2026-01-02T03:30:00Z"
             placedAt: "2026-01-02T03:04:05.006007Z"
             zone: Asia/Seoul
@@ -875,7 +875,7 @@ components:
                 unitPrice: 400000
             whenOutOfStock: CANCEL
             paymentWindow: PT5M
-            reservationWindow: PT30M
+            unattendedPaymentWindow: PT30M
             waitUntil: "2026-01-02T03:30:00Z"
             placedAt: "2026-01-02T03:04:05.006007Z"
             delivery:

@@ -30492,7 +30492,7 @@ components:
           format: duration
           description: "The time allowed to pay for an accepted order, as an ISO 8601\
             \ duration."
-        reservationWindow:
+        unattendedPaymentWindow:
           type: string
           format: duration
           description: "The time allowed to pay when the customer may be away, as\
@@ -30500,7 +30500,7 @@ components:
             \ allocation requests and orders placed by staff."
       required:
       - paymentWindow
-      - reservationWindow
+      - unattendedPaymentWindow
     TimesToPayForm:
       type: object
       description: The payment windows to save.
@@ -30512,7 +30512,7 @@ components:
             \ duration."
           x-maximum: PT168H
           x-minimum: PT1M
-        reservationWindow:
+        unattendedPaymentWindow:
           type: string
           format: duration
           description: "The time allowed to pay when the customer may be away, as\
@@ -30522,7 +30522,7 @@ components:
           x-minimum: PT1M
       required:
       - paymentWindow
-      - reservationWindow
+      - unattendedPaymentWindow
     Today:
       type: object
       description: Today's sales and fulfilment workload.

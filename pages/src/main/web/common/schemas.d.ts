@@ -4179,11 +4179,11 @@ export interface components {
         };
         TimesToPay: {
             paymentWindow: string;
-            reservationWindow: string;
+            unattendedPaymentWindow: string;
         };
         TimesToPayForm: {
             paymentWindow: string;
-            reservationWindow: string;
+            unattendedPaymentWindow: string;
         };
         Today: {
             day: string;

@@ -25,7 +25,7 @@ create table customer_order (
     when_out_of_stock    text        not null,
     wait_until           timestamptz not null,
     minimum_bottles      integer     not null default 0, -- that its sale demands
-    reservation_seconds  bigint,     -- the time to pay if the customer may be away; null for the shop's
+    unattended_payment_seconds  bigint,     -- the time to pay if the customer may be away; null for the shop's
     traceparent          text,       -- of the sampled trace in which it was placed
 
     -- The merchant's terms and settings at that time.

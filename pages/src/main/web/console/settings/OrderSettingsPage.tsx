@@ -75,8 +75,8 @@ function TimeFields({ times }: { times: Settings["timesToPay"] }) {
     <>
       <SettingField {...setting("paymentWindow")} hint={words.paymentWindowHint} unit="minutes" />
       <SettingField
-        {...setting("reservationWindow")}
-        hint={words.reservationWindowHint}
+        {...setting("unattendedPaymentWindow")}
+        hint={words.unattendedPaymentWindowHint}
         unit="hours"
       />
     </>

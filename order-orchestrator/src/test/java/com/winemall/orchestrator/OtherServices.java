@@ -69,7 +69,7 @@ public final class OtherServices implements AutoCloseable {
     public static final ProductId WINE = new ProductId(UUID.randomUUID());
     public static final CouponCode COUPON = new CouponCode("SPRING");
     public static final Duration PAYMENT_WINDOW = Duration.ofMinutes(5);
-    public static final Duration RESERVATION_WINDOW = Duration.ofMinutes(10);
+    public static final Duration UNATTENDED_PAYMENT_WINDOW = Duration.ofMinutes(10);
 
     /// The default of [com.winemall.orchestrator.saga.SagaTimes].
     public static final Duration BUDGET_AND_MARGIN = Duration.ofSeconds(75);
@@ -126,7 +126,7 @@ public final class OtherServices implements AutoCloseable {
                 whenOutOfStock,
                 null,
                 PAYMENT_WINDOW,
-                RESERVATION_WINDOW,
+                UNATTENDED_PAYMENT_WINDOW,
                 clock.instant().plus(Duration.ofDays(7)),
                 clock.instant(),
                 null,

@@ -5,7 +5,7 @@ import java.time.Duration;
 /// The payment window settings.
 ///
 /// @param paymentWindow the time allowed to pay for an accepted order, as an ISO 8601 duration
-/// @param reservationWindow the time allowed to pay when the customer may be away, as an ISO 8601
+/// @param unattendedPaymentWindow the time allowed to pay when the customer may be away, as an ISO 8601
 ///   duration. Applies to backorders, waitlist orders, granted allocation requests and orders
 ///   placed by staff
 public record TimesToPay(
@@ -21,6 +21,6 @@ public record TimesToPay(
                         min = "1m",
                         max = "7d",
                         required = true,
-                        property = "winemall.orders.reservation-window")
-                Duration reservationWindow)
+                        property = "winemall.orders.unattended-payment-window")
+                Duration unattendedPaymentWindow)
         implements Section {}

@@ -299,7 +299,7 @@ class OrderRepair implements Repair {
                 order.whenOutOfStock(),
                 order.saleId(),
                 order.paymentWindow(),
-                order.reservationWindow(),
+                order.unattendedPaymentWindow(),
                 order.waitUntil(),
                 order.placedAt(),
                 order.delivery(),

@@ -90,7 +90,7 @@ public final class PlaceOrderSaga {
                 order.saleId(),
                 // The start of a window is not known yet, so quiet hours may extend it.
                 times.holdFor(QuietHours.longest(order.paymentWindow())),
-                times.holdFor(QuietHours.longest(order.reservationWindow())),
+                times.holdFor(QuietHours.longest(order.unattendedPaymentWindow())),
                 order.waitUntil());
     }
 

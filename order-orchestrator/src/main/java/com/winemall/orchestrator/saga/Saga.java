@@ -150,7 +150,7 @@ public record Saga(
     }
 
     public Duration paymentWindow() {
-        return hasWaitedForUnits() ? order.reservationWindow() : order.paymentWindow();
+        return hasWaitedForUnits() ? order.unattendedPaymentWindow() : order.paymentWindow();
     }
 
     /// The payment deadline if the window begins now.

@@ -103,7 +103,7 @@ class DeciderTest {
                                 order.whenOutOfStock(),
                                 null,
                                 HOLD,
-                                TIMES.holdFor(order.reservationWindow()),
+                                TIMES.holdFor(order.unattendedPaymentWindow()),
                                 order.waitUntil()));
         assertThat(kinds(decision)).containsExactly(LogEntry.Kind.PLACED, LogEntry.Kind.COMMAND);
     }
@@ -292,31 +292,31 @@ class DeciderTest {
     }
 
     @Test
-    void a_filled_backorder_gets_the_reservation_window() {
+    void a_filled_backorder_gets_the_unattended_payment_window() {
         var order = anOrderThatWaits();
         var waiting = reply(started(order), awaited(order, 1)).saga();
         now = NOON.plus(Duration.ofHours(3));
 
         var decision =
-                reply(waiting, served(order, now.plus(TIMES.holdFor(order.reservationWindow()))));
+                reply(waiting, served(order, now.plus(TIMES.holdFor(order.unattendedPaymentWindow()))));
 
         var completed = outcome(decision, OrderCompleted.class);
         assertThat(completed.servedFromQueue()).isTrue();
-        assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.reservationWindow()));
+        assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.unattendedPaymentWindow()));
     }
 
     @Test
-    void an_order_from_the_waitlist_of_a_sale_gets_the_reservation_window() {
+    void an_order_from_the_waitlist_of_a_sale_gets_the_unattended_payment_window() {
         var order = anOrderFromTheLineOfASale();
 
         var decision =
                 reply(
                         started(order),
-                        reserved(order, now.plus(TIMES.holdFor(order.reservationWindow()))));
+                        reserved(order, now.plus(TIMES.holdFor(order.unattendedPaymentWindow()))));
 
         var completed = outcome(decision, OrderCompleted.class);
         assertThat(completed.servedFromQueue()).isTrue();
-        assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.reservationWindow()));
+        assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.unattendedPaymentWindow()));
     }
 
     @Test

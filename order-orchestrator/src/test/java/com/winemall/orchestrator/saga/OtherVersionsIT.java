@@ -76,7 +76,7 @@ class OtherVersionsIT {
                         WhenOutOfStock.CANCEL,
                         null,
                         OtherServices.PAYMENT_WINDOW,
-                        OtherServices.RESERVATION_WINDOW,
+                        OtherServices.UNATTENDED_PAYMENT_WINDOW,
                         clock.instant().plus(Duration.ofDays(7)),
                         clock.instant(),
                         null,

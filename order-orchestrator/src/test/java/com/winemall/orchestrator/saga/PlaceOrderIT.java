@@ -3,7 +3,7 @@ package com.winemall.orchestrator.saga;
 import static com.winemall.orchestrator.OtherServices.BUDGET_AND_MARGIN;
 import static com.winemall.orchestrator.OtherServices.COUPON;
 import static com.winemall.orchestrator.OtherServices.PAYMENT_WINDOW;
-import static com.winemall.orchestrator.OtherServices.RESERVATION_WINDOW;
+import static com.winemall.orchestrator.OtherServices.UNATTENDED_PAYMENT_WINDOW;
 import static com.winemall.orchestrator.OtherServices.WINE;
 import static com.winemall.orchestrator.OtherServices.awaited;
 import static com.winemall.orchestrator.OtherServices.command;
@@ -91,7 +91,7 @@ class PlaceOrderIT {
                                 order.whenOutOfStock(),
                                 null,
                                 PAYMENT_WINDOW.plus(BUDGET_AND_MARGIN),
-                                RESERVATION_WINDOW.plus(BUDGET_AND_MARGIN),
+                                UNATTENDED_PAYMENT_WINDOW.plus(BUDGET_AND_MARGIN),
                                 order.waitUntil()));
         assertThat(completed)
                 .isEqualTo(
@@ -252,7 +252,7 @@ class PlaceOrderIT {
         assertThat(saga(order).state()).isEqualTo(SagaState.AWAIT_STOCK);
         mall.reply("first", awaited(order, 1));
         var places = mall.awaitOutcomes(2, order, OrderBackordered.class);
-        var heldUntil = clock.instant().plus(RESERVATION_WINDOW).plus(BUDGET_AND_MARGIN);
+        var heldUntil = clock.instant().plus(UNATTENDED_PAYMENT_WINDOW).plus(BUDGET_AND_MARGIN);
         mall.reply(mall.reserved(order, true, heldUntil));
         var completed = mall.awaitOutcome(order, OrderCompleted.class);
 
@@ -275,7 +275,7 @@ class PlaceOrderIT {
                                 1,
                                 order.waitUntil()));
         assertThat(completed.servedFromQueue()).isTrue();
-        assertThat(completed.paymentDueAt()).isEqualTo(clock.instant().plus(RESERVATION_WINDOW));
+        assertThat(completed.paymentDueAt()).isEqualTo(clock.instant().plus(UNATTENDED_PAYMENT_WINDOW));
     }
 
     @Test

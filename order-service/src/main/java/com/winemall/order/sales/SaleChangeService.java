@@ -298,7 +298,7 @@ public class SaleChangeService {
                 placing::unitsAllowed,
                 packSizes::of,
                 calendar.closedDays(),
-                settings.get().timesToPay().reservationWindow());
+                settings.get().timesToPay().unattendedPaymentWindow());
     }
 
     private void place(List<SaleEffects> effects) {

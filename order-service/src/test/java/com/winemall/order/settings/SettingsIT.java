@@ -567,7 +567,7 @@ class SettingsIT {
                     merchant     | {"name":"A","address":"B","phone":"1","email":"a@b.example","representative":"C","businessNumber":"2"} | mailOrderNumber
                     region       | {"country":"KR","zone":"Seoul","currency":"KRW","withdrawalDays":7}   | zone
                     region       | {"country":"KR","zone":"Asia/Seoul","currency":"KRW","withdrawalDays":6} | withdrawalDays
-                    times-to-pay | {"paymentWindow":"PT5S","reservationWindow":"PT24H"}                  | paymentWindow
+                    times-to-pay | {"paymentWindow":"PT5S","unattendedPaymentWindow":"PT24H"}                  | paymentWindow
                     languages    | {"offered":[]}                                                        | offered
                     languages    | {"offered":["fr","la"]}                                               | offered
                     payment-methods  | {"offered":[{"method":"TRANSFER"}],"atPickupWithin":"P2D","transferWithin":"P2D","account":{"bank":"B","number":"DE89 3704 0044 0532 0130 01","holder":"C"}} | account.number

@@ -551,7 +551,7 @@ final class SimulatedOrders implements SimulatedService {
     }
 
     /// Changes the shop's time to pay for a sale that has none of its own.
-    void changeReservationWindow(Duration window) {
+    void changeUnattendedPaymentWindow(Duration window) {
         settings =
                 new OrderSettings(
                         settings.times(),
@@ -563,8 +563,8 @@ final class SimulatedOrders implements SimulatedService {
                         settings.vat());
     }
 
-    Duration reservationWindow() {
-        return settings.timesToPay().reservationWindow();
+    Duration unattendedPaymentWindow() {
+        return settings.timesToPay().unattendedPaymentWindow();
     }
 
     /// Converts a time of order-service's clock.

@@ -214,7 +214,7 @@ final class SimulatedSale implements SimulatedService {
                 wanted -> wanted.stream().collect(Collectors.toMap(Order::id, Order::units)),
                 _ -> 1,
                 orders.closedDays(),
-                orders.reservationWindow());
+                orders.unattendedPaymentWindow());
     }
 
     private Following store(Function<Sale, SaleEffects> effects) {

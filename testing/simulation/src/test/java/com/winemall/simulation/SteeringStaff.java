@@ -61,7 +61,7 @@ record SteeringStaff(
             case 3 -> sale.command(OfferRules::close);
             case 4 -> sale.command(random.nextBoolean() ? OfferRules::open : it -> it.delete(NAME));
             case 5, 6 -> {
-                orders.changeReservationWindow(Duration.ofSeconds(5 + random.nextInt(100)));
+                orders.changeUnattendedPaymentWindow(Duration.ofSeconds(5 + random.nextInt(100)));
                 yield Following.nothing();
             }
             case 7 -> withAny(List.copyOf(sale.ballot.entries.values()), this::excludeOrReadmit);
@@ -208,7 +208,7 @@ record SteeringStaff(
     }
 
     private SalePlan changed(SalePlan it, int term, int by) {
-        var window = it.paymentWindow() == null ? orders.reservationWindow() : it.paymentWindow();
+        var window = it.paymentWindow() == null ? orders.unattendedPaymentWindow() : it.paymentWindow();
         var ballot = BallotTerms.of(sale.offer());
         var end = it.endsAt().plusSeconds(by * 15L);
         return new SalePlan(

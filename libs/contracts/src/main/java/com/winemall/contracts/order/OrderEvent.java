@@ -38,7 +38,7 @@ public sealed interface OrderEvent extends Message {
     /// A customer placed an order. The saga decides whether it can be paid.
     ///
     /// @param paymentWindow the time to pay, counted from the payment request
-    /// @param reservationWindow the time to pay if the order was backordered
+    /// @param unattendedPaymentWindow the time to pay if the order was backordered
     /// @param waitUntil when the order leaves the backorder queue without stock
     /// @param delivery the delivery rate, fixed when the order is placed; absent if the order is
     ///   not shipped or delivery is free
@@ -55,7 +55,7 @@ public sealed interface OrderEvent extends Message {
             WhenOutOfStock whenOutOfStock,
             @Nullable SaleId saleId,
             Duration paymentWindow,
-            Duration reservationWindow,
+            Duration unattendedPaymentWindow,
             Instant waitUntil,
             Instant placedAt,
             @Nullable DeliveryRate delivery,

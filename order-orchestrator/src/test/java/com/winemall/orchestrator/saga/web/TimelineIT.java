@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.saga.web;
 
 import static com.winemall.orchestrator.OtherServices.BUDGET_AND_MARGIN;
-import static com.winemall.orchestrator.OtherServices.RESERVATION_WINDOW;
+import static com.winemall.orchestrator.OtherServices.UNATTENDED_PAYMENT_WINDOW;
 import static com.winemall.orchestrator.OtherServices.WINE;
 import static com.winemall.orchestrator.OtherServices.awaited;
 import static com.winemall.orchestrator.OtherServices.committed;
@@ -543,7 +543,7 @@ class TimelineIT {
         mall.reply("again", awaited(order, 3));
         mall.reply("nearer", awaited(order, 1));
         mall.awaitOutcomes(3, order, OrderBackordered.class);
-        var heldUntil = clock.instant().plus(RESERVATION_WINDOW).plus(BUDGET_AND_MARGIN);
+        var heldUntil = clock.instant().plus(UNATTENDED_PAYMENT_WINDOW).plus(BUDGET_AND_MARGIN);
         mall.reply(mall.reserved(order, true, heldUntil));
         mall.awaitOutcome(order, OrderCompleted.class);
 

@@ -73,9 +73,9 @@ final class OrderRowMapper {
                             column("offline_payment", "jsonb", it -> json(it.offlinePayment())),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
-                                    "reservation_seconds",
+                                    "unattended_payment_seconds",
                                     "bigint",
-                                    it -> convert(it.reservationWindow(), Duration::toSeconds)),
+                                    it -> convert(it.unattendedPaymentWindow(), Duration::toSeconds)),
                             column("due_at", "timestamptz", Order::dueAt),
                             column("version", "bigint", Order::version),
                             column("placed_at", "timestamptz", Order::placedAt),
@@ -282,7 +282,7 @@ final class OrderRowMapper {
                         WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
                         convert(row.getObject("sale_id", UUID.class), SaleId::new),
                         convert(
-                                row.getObject("reservation_seconds", Long.class),
+                                row.getObject("unattended_payment_seconds", Long.class),
                                 Duration::ofSeconds),
                         row.getInt("minimum_bottles")),
                 instant(row, "placed_at"),

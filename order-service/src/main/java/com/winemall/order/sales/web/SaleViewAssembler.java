@@ -89,7 +89,7 @@ public class SaleViewAssembler {
     }
 
     private SaleView of(Sale sale, @Nullable PoolView pool) {
-        var window = settings.get().timesToPay().reservationWindow();
+        var window = settings.get().timesToPay().unattendedPaymentWindow();
         var now = clock.instant();
         if (sale.isAllocation()) {
             return SaleView.ofAllocation(

@@ -38,9 +38,9 @@ public final class UpCommand implements Runnable {
     Duration paymentWindow = Settings.DEFAULT.paymentWindow();
 
     @Option(
-            names = "--reservation-window",
+            names = "--unattended-payment-window",
             description = "Payment window for backorders and waitlist orders, for example 40s.")
-    Duration reservationWindow = Settings.DEFAULT.reservationWindow();
+    Duration unattendedPaymentWindow = Settings.DEFAULT.unattendedPaymentWindow();
 
     @Option(names = "--port", description = "Gateway port.")
     int port = Settings.DEFAULT.port();
@@ -156,14 +156,14 @@ public final class UpCommand implements Runnable {
         if (port < 1 || port > 65_535) {
             throw new CommandFailedException("--port must be between 1 and 65535, not " + port);
         }
-        if (!paymentWindow.isPositive() || !reservationWindow.isPositive()) {
+        if (!paymentWindow.isPositive() || !unattendedPaymentWindow.isPositive()) {
             throw new CommandFailedException(
-                    "--payment-window and --reservation-window must be positive");
+                    "--payment-window and --unattended-payment-window must be positive");
         }
         return new Settings(
                 port,
                 paymentWindow,
-                reservationWindow,
+                unattendedPaymentWindow,
                 limits,
                 adultCheck,
                 !separate && instances == 1,

@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record Settings(
         int port,
         Duration paymentWindow,
-        Duration reservationWindow,
+        Duration unattendedPaymentWindow,
         String limits,
         String adultCheck,
         boolean oneProcess,
@@ -44,14 +44,14 @@ public record Settings(
     }
 
     public Settings withPaymentWindow(Duration other) {
-        return new Settings(port, other, reservationWindow, limits, adultCheck, oneProcess, scale);
+        return new Settings(port, other, unattendedPaymentWindow, limits, adultCheck, oneProcess, scale);
     }
 
     public Settings withProductionLimits() {
         return new Settings(
                 port,
                 paymentWindow,
-                reservationWindow,
+                unattendedPaymentWindow,
                 "production",
                 adultCheck,
                 oneProcess,
@@ -59,7 +59,7 @@ public record Settings(
     }
 
     public Settings withOneProcess(boolean one) {
-        return new Settings(port, paymentWindow, reservationWindow, limits, adultCheck, one, scale);
+        return new Settings(port, paymentWindow, unattendedPaymentWindow, limits, adultCheck, one, scale);
     }
 
     public Settings withInstances(String service, int count) {
@@ -70,7 +70,7 @@ public record Settings(
             other.put(service, count);
         }
         return new Settings(
-                port, paymentWindow, reservationWindow, limits, adultCheck, oneProcess, other);
+                port, paymentWindow, unattendedPaymentWindow, limits, adultCheck, oneProcess, other);
     }
 
     public int instances(String service) {

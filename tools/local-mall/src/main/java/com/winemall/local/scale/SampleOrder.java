@@ -19,7 +19,7 @@ record SampleOrder(UUID id, UUID customer, List<UUID> wines) {
     String orderPlaced() {
         return """
         {"orderId":"%s","version":1,"customerId":"%s","lines":%s,"whenOutOfStock":"CANCEL",
-        "paymentWindow":"%4$s","reservationWindow":"%4$s","waitUntil":"%5$s",
+        "paymentWindow":"%4$s","unattendedPaymentWindow":"%4$s","waitUntil":"%5$s",
         "placedAt":"%6$s","zone":"Asia/Seoul"}
         """
                 .formatted(id, customer, lines(""), WINDOW, deadline(), Instant.now());

@@ -128,7 +128,7 @@ class PickupDemoTest {
                 new Settings(
                         usual.port(),
                         usual.paymentWindow(),
-                        usual.reservationWindow(),
+                        usual.unattendedPaymentWindow(),
                         usual.limits(),
                         adultCheck,
                         true,

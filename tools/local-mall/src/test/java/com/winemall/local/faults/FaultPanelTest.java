@@ -47,7 +47,7 @@ class FaultPanelTest {
         new Settings(
                         gateway.getAddress().getPort(),
                         usual.paymentWindow(),
-                        usual.reservationWindow(),
+                        usual.unattendedPaymentWindow(),
                         usual.limits(),
                         usual.adultCheck(),
                         true,

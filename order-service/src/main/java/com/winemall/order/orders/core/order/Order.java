@@ -433,8 +433,8 @@ public final class Order {
         return placement.waitUntil();
     }
 
-    public @Nullable Duration reservationWindow() {
-        return placement.terms().reservationWindow();
+    public @Nullable Duration unattendedPaymentWindow() {
+        return placement.terms().unattendedPaymentWindow();
     }
 
     public Bill bill() {

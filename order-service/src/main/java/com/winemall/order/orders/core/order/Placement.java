@@ -23,14 +23,14 @@ public record Placement(
     ///
     /// @param saleId the sale from whose allotment the order draws; absent if it draws from the
     ///   stock
-    /// @param reservationWindow the time to pay if the customer may be away; absent for the shop's
+    /// @param unattendedPaymentWindow the time to pay if the customer may be away; absent for the shop's
     ///   default
     /// @param minimumBottles the sale's minimum bottles per order; 0 for no minimum
     public record Terms(
             OrderOrigin origin,
             WhenOutOfStock whenOutOfStock,
             @Nullable SaleId saleId,
-            @Nullable Duration reservationWindow,
+            @Nullable Duration unattendedPaymentWindow,
             int minimumBottles) {
 
         /// Returns the terms of an order that belongs to no limited sale.

@@ -50,7 +50,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         }
         var window =
                 Objects.requireNonNullElse(
-                        order.reservationWindow(), batch.settings.timesToPay().reservationWindow());
+                        order.unattendedPaymentWindow(), batch.settings.timesToPay().unattendedPaymentWindow());
         var from =
                 Collections.min(
                         List.of(

@@ -35,8 +35,8 @@ final class OrderEvents {
 
     static OrderEvent.OrderPlaced placed(Order order, OrderSettings settings) {
         var times = settings.timesToPay();
-        var reservationWindow =
-                Objects.requireNonNullElse(order.reservationWindow(), times.reservationWindow());
+        var unattendedPaymentWindow =
+                Objects.requireNonNullElse(order.unattendedPaymentWindow(), times.unattendedPaymentWindow());
         var rate = order.conditions().delivery();
         boolean isFree = order.replaces() != null;
         boolean isCharged =
@@ -51,8 +51,8 @@ final class OrderEvents {
                 order.checkout().couponCode(),
                 order.whenOutOfStock(),
                 order.saleId(),
-                order.origin().isUnattended() ? reservationWindow : times.paymentWindow(),
-                reservationWindow,
+                order.origin().isUnattended() ? unattendedPaymentWindow : times.paymentWindow(),
+                unattendedPaymentWindow,
                 order.waitUntil(),
                 order.placedAt(),
                 isCharged ? rate : null,

@@ -157,7 +157,7 @@ class LockedOrderTest {
 
         assertThat(request.lines()).containsExactly(new OrderLine(ALMAVIVA, 2, 30_000L));
         assertThat(List.of(request, placed(anOrderOfASale(WhenOutOfStock.BACKORDER))))
-                .allMatch(it -> it.paymentWindow().equals(TIMES_TO_PAY.reservationWindow()));
+                .allMatch(it -> it.paymentWindow().equals(TIMES_TO_PAY.unattendedPaymentWindow()));
         assertThat(List.of(placed(anOrder()), placed(anOrderOfASale(WhenOutOfStock.CANCEL))))
                 .allMatch(it -> it.paymentWindow().equals(TIMES_TO_PAY.paymentWindow()));
     }
