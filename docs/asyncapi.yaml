@@ -78,17 +78,17 @@ channels:
       kafka:
         bindingVersion: "0.5.0"
         topic: order.events
-  order.queues:
-    address: order.queues
+  order.notices:
+    address: order.notices
     summary: "Places on the waitlists of sales, and on the lists of allocations."
     description: "Key: customerId. From order-service to notification-service."
     messages:
       SaleCancelled:
         $ref: "#/components/messages/SaleCancelled"
-      QueueJoined:
-        $ref: "#/components/messages/QueueJoined"
-      QueueClosed:
-        $ref: "#/components/messages/QueueClosed"
+      WaitlistJoined:
+        $ref: "#/components/messages/WaitlistJoined"
+      WaitlistClosed:
+        $ref: "#/components/messages/WaitlistClosed"
       AllocationOffered:
         $ref: "#/components/messages/AllocationOffered"
       AllocationEnding:
@@ -114,7 +114,7 @@ channels:
     bindings:
       kafka:
         bindingVersion: "0.5.0"
-        topic: order.queues
+        topic: order.notices
   order.invoices:
     address: order.invoices
     summary: Invoices and credit notes.
@@ -272,10 +272,10 @@ channels:
     messages:
       CouponAssigned:
         $ref: "#/components/messages/CouponAssigned"
-      CouponQueued:
-        $ref: "#/components/messages/CouponQueued"
-      CouponQueueLeft:
-        $ref: "#/components/messages/CouponQueueLeft"
+      CouponWaitlisted:
+        $ref: "#/components/messages/CouponWaitlisted"
+      CouponWaitlistLeft:
+        $ref: "#/components/messages/CouponWaitlistLeft"
     bindings:
       kafka:
         bindingVersion: "0.5.0"
@@ -424,17 +424,17 @@ operations:
       - $ref: "#/channels/order.events/messages/WithdrawalEnded"
       - $ref: "#/channels/order.events/messages/OrderReady"
       - $ref: "#/channels/order.events/messages/OrderCollected"
-  order-service.send.order.queues:
+  order-service.send.order.notices:
     action: send
     channel:
-      $ref: "#/channels/order.queues"
+      $ref: "#/channels/order.notices"
     summary: Sends the events.
     tags:
       - name: order-service
-  notification-service.receive.order.queues:
+  notification-service.receive.order.notices:
     action: receive
     channel:
-      $ref: "#/channels/order.queues"
+      $ref: "#/channels/order.notices"
     summary: "Sends emails about joining a waitlist, and about its end."
     tags:
       - name: notification-service
@@ -2919,18 +2919,18 @@ components:
             wine:
               en: Château Margaux 2015
               ko: 샤또 마고 2015
-    QueueJoined:
-      name: QueueJoined
+    WaitlistJoined:
+      name: WaitlistJoined
       description: The customer joined the waitlist.
       headers:
         type: object
         properties:
           ce_type:
-            const: QueueJoined
+            const: WaitlistJoined
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: QueueJoined
+        title: WaitlistJoined
         type: object
         required:
           - saleId
@@ -2985,18 +2985,18 @@ components:
             wine:
               en: Château Margaux 2015
               ko: 샤또 마고 2015
-    QueueClosed:
-      name: QueueClosed
+    WaitlistClosed:
+      name: WaitlistClosed
       description: "The customer gets no units: the sale closed, or fewer are left than the customer wanted."
       headers:
         type: object
         properties:
           ce_type:
-            const: QueueClosed
+            const: WaitlistClosed
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: QueueClosed
+        title: WaitlistClosed
         type: object
         required:
           - saleId
@@ -3960,7 +3960,7 @@ components:
           - subtotal
           - discount
           - total
-          - servedFromQueue
+          - reservedAfterWait
           - paymentDueAt
         properties:
           orderId:
@@ -3991,7 +3991,7 @@ components:
             type: integer
             format: int64
             description: "the amount to pay in minor units: subtotal - discount + delivery cost"
-          servedFromQueue:
+          reservedAfterWait:
             type: boolean
           paymentDueAt:
             type: string
@@ -4037,7 +4037,7 @@ components:
             subtotal: 989000
             discount: 50000
             total: 939000
-            servedFromQueue: false
+            reservedAfterWait: false
             paymentDueAt: "2026-01-02T03:30:00Z"
         - name: bare
           payload:
@@ -4058,7 +4058,7 @@ components:
             subtotal: 989000
             discount: 0
             total: 989000
-            servedFromQueue: true
+            reservedAfterWait: true
             paymentDueAt: "2026-01-02T03:30:00Z"
         - name: minimum
           payload:
@@ -4080,7 +4080,7 @@ components:
             subtotal: 989000
             discount: 50000
             total: 939000
-            servedFromQueue: false
+            reservedAfterWait: false
             paymentDueAt: "2026-01-02T03:30:00Z"
             couponMinimum: 300000
             saleId: "0199a0b0-0000-7000-8000-000000000005"
@@ -6023,18 +6023,18 @@ components:
             fromWaitlist: true
             validUntil: "2026-01-02T03:30:00Z"
             at: "2026-01-02T03:04:05.006007Z"
-    CouponQueued:
-      name: CouponQueued
+    CouponWaitlisted:
+      name: CouponWaitlisted
       description: A user is on the waitlist for a coupon.
       headers:
         type: object
         properties:
           ce_type:
-            const: CouponQueued
+            const: CouponWaitlisted
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: CouponQueued
+        title: CouponWaitlisted
         type: object
         required:
           - campaignId
@@ -6083,18 +6083,18 @@ components:
             version: 2
             position: 7
             at: "2026-01-02T03:04:05.006007Z"
-    CouponQueueLeft:
-      name: CouponQueueLeft
+    CouponWaitlistLeft:
+      name: CouponWaitlistLeft
       description: A user has left the waitlist without a coupon.
       headers:
         type: object
         properties:
           ce_type:
-            const: CouponQueueLeft
+            const: CouponWaitlistLeft
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: CouponQueueLeft
+        title: CouponWaitlistLeft
         type: object
         required:
           - campaignId

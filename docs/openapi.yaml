@@ -2180,7 +2180,7 @@ paths:
   /api/coupon-campaigns/{campaignId}/claims:
     post:
       description: |-
-        Returns 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with `WAITING` and a waitlist `position`. A retry returns 200 with the current state.
+        Returns 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with `WAITLISTED` and a waitlist `position`. A retry returns 200 with the current state.
 
         Returns `CAMPAIGN_NOT_OPEN` before `validFrom`, after `validUntil` and while the campaign is paused, and 503 while Redis is unavailable.
 
@@ -2221,7 +2221,7 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ClaimResponse"
-          description: WAITING
+          description: WAITLISTED
         default:
           $ref: "#/components/responses/Problem"
       summary: Claim a coupon
@@ -2245,7 +2245,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `NOT_IN_QUEUE`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `NOT_WAITING`.
       operationId: claimLeave
       parameters:
       - description: The campaign ID.
@@ -2265,7 +2265,7 @@ paths:
       - Claim
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
-      - 404 NOT_IN_QUEUE
+      - 404 NOT_WAITING
       x-roles:
       - CUSTOMER
     get:
@@ -3007,7 +3007,7 @@ paths:
   /api/customers/{id}/participations:
     get:
       description: |-
-        Returns the customer's last 20 sales, including allocations, and the shop's last three sales. `result` is a rejection reason, `WAITING`, `LEFT` or `NOT_SERVED`, or for a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. Quantities are summed across a sale's wines. Each rejection is listed once, and retained for 30 days after the sale.
+        Returns the customer's last 20 sales, including allocations, and the shop's last three sales. `result` is a rejection reason, `WAITLISTED`, `LEFT` or `NOT_SERVED`, or for a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. Quantities are summed across a sale's wines. Each rejection is listed once, and retained for 30 days after the sale.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerParticipations
@@ -3871,7 +3871,7 @@ paths:
               productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
               quantity: 120
               perCustomer: 2
-              waitingLine: true
+              hasWaitlist: true
               startsAt: 2027-03-05T01:00:00Z
               endsAt: 2027-03-06T01:00:00Z
             schema:
@@ -4740,7 +4740,7 @@ paths:
           - "null"
           enum:
           - ADMITTED
-          - WAITING
+          - WAITLISTED
           - SOLD_OUT
           - ALREADY_ENTERED
           - INELIGIBLE
@@ -4804,9 +4804,9 @@ paths:
         Entering a release has one of these outcomes:
 
         - 201 `ADMITTED`, with `Location`: order `orderId` was placed, and `number` is the admission number, starting at 1. If the order ends unpaid, the customer can enter again.
-        - 202 `WAITING`: the customer is on the waitlist at `position`. Each released unit goes to the first customer in line, who is emailed and must pay within `paymentWindow`.
+        - 202 `WAITLISTED`: the customer is on the waitlist at `position`. Each released unit goes to the first customer in line, who is emailed and must pay within `paymentWindow`.
         - 202 `QUEUED`, with `Retry-After`: the customer is in the waiting room. Retry after `retryAfter` seconds, with `ticket` in the `Queue-Ticket` header.
-        - 202 `IN_LOTTERY`, only if `lotteryWindow` exceeds one second: retry at `drawAt` with the same `Idempotency-Key` for the result. A losing entry gets `WAITING`, even without `waitingLine`. It gets `SOLD_OUT` if it requests more than can become available, or `IN_LOTTERY` if the next tier's lottery is already open.
+        - 202 `IN_LOTTERY`, only if `lotteryWindow` exceeds one second: retry at `drawAt` with the same `Idempotency-Key` for the result. A losing entry gets `WAITLISTED`, even without `hasWaitlist`. It gets `SOLD_OUT` if it requests more than can become available, or `IN_LOTTERY` if the next tier's lottery is already open.
 
         Entries are all-or-nothing by default. With `acceptsFewer: true`, the customer gets whatever is available at their turn, including in a lottery or on the waitlist. A retry with the same `Idempotency-Key` keeps its place until the sale ends.
 
@@ -4878,11 +4878,11 @@ paths:
           content:
             application/json:
               example:
-                outcome: WAITING
+                outcome: WAITLISTED
                 position: 4
               schema:
                 $ref: "#/components/schemas/EntryView"
-          description: "WAITING, QUEUED or IN_LOTTERY"
+          description: "WAITLISTED, QUEUED or IN_LOTTERY"
         default:
           $ref: "#/components/responses/Problem"
       summary: Enter a sale
@@ -4915,7 +4915,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`, `NOT_IN_QUEUE`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`, `NOT_WAITING`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`.
       operationId: entryLeave
       parameters:
       - description: The sale ID.
@@ -4946,7 +4946,7 @@ paths:
       - 403 ADULT_CHECK_REQUIRED
       - 403 INELIGIBLE
       - 404 SALE_NOT_FOUND
-      - 404 NOT_IN_QUEUE
+      - 404 NOT_WAITING
       - 409 SALE_CLOSED
       - 409 SALE_NOT_OPEN
       x-roles:
@@ -4955,7 +4955,7 @@ paths:
       description: |-
         Fails with `ENTRY_NOT_FOUND` if the caller has no entry, unless `optional=true`. For a multi-wine release, returns the latest unpaid order, or otherwise the latest paid one; position changes are not pushed. For an allocation, returns the latest order that has not ended.
 
-        After a ballot's draw, the outcome is `ADMITTED` with the latest `orderId`, or `WAITING` if the entry has not won yet. Each item then includes its `place`, the units originally ordered (`won`), and any published winnings that the shop can no longer supply (`lost`). An excluded entry has `excluded: true`, and an `exclusionReason` until the ballot ends.
+        After a ballot's draw, the outcome is `ADMITTED` with the latest `orderId`, or `WAITLISTED` if the entry has not won yet. Each item then includes its `place`, the units originally ordered (`won`), and any published winnings that the shop can no longer supply (`lost`). An excluded entry has `excluded: true`, and an `exclusionReason` until the ballot ends.
 
         **Roles:** `CUSTOMER`.
 
@@ -17370,7 +17370,7 @@ components:
             \ and `NOT_SERVED` that the waitlist ended or too few units could become\
             \ available."
           enum:
-          - WAITING
+          - WAITLISTED
           - LEFT
           - NOT_SERVED
           - SOLD_OUT
@@ -18639,7 +18639,7 @@ components:
           description: Whether the customer received a coupon or joined the waitlist.
           enum:
           - ASSIGNED
-          - WAITING
+          - WAITLISTED
         position:
           type: integer
           format: int64
@@ -20407,12 +20407,12 @@ components:
           description: "The order ID, once admitted."
         outcome:
           type: string
-          description: "The entry status. `ADMITTED`: an order was placed. `WAITING`:\
+          description: "The entry status. `ADMITTED`: an order was placed. `WAITLISTED`:\
             \ on the waitlist. `QUEUED`: in the waiting room. `IN_LOTTERY`: awaiting\
             \ the draw."
           enum:
           - ADMITTED
-          - WAITING
+          - WAITLISTED
           - QUEUED
           - IN_LOTTERY
         position:
@@ -20525,7 +20525,7 @@ components:
           items:
             $ref: "#/components/schemas/Tier"
           x-nullable: true
-        waitingLine:
+        hasWaitlist:
           type: boolean
           description: Whether customers can join a waitlist once the release sells
             out.
@@ -20738,7 +20738,7 @@ components:
           type: integer
           format: int64
           description: The number of customers on the waitlist.
-        waitingLine:
+        hasWaitlist:
           type: boolean
           description: Whether customers can join a waitlist once the release sells
             out.
@@ -20761,7 +20761,7 @@ components:
       - startsAt
       - status
       - waiting
-      - waitingLine
+      - hasWaitlist
     ExampleRow:
       type: object
       description: A sample row of an import preview.
@@ -23713,7 +23713,7 @@ components:
           maxItems: 10
           minItems: 0
           x-nullable: true
-        waitingLine:
+        hasWaitlist:
           type: boolean
           description: Whether customers can join a waitlist once the release sells
             out; defaults to false.

@@ -10,7 +10,7 @@ const release = {
   status: "SCHEDULED",
   remaining: 60,
   waiting: 0,
-  waitingLine: true,
+  hasWaitlist: true,
   now: "2099-12-01T00:00:00Z",
   quantity: 60,
   perCustomer: 1,

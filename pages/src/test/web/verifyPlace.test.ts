@@ -40,7 +40,7 @@ async function verdict(claims: object, admissions: object[], lots: object[] = []
   return result.isRight || result.because;
 }
 
-test("only the queue of another wine may be served behind a later arrival", async () => {
+test("only the waitlist of another wine may be served behind a later arrival", async () => {
   const mine = {
     number: 1,
     person: await hash("sale:me"),

@@ -28,15 +28,15 @@ export function Availability(props: Props) {
 
 function describe({ of: wine, release, share }: Props) {
   const text = messages.shelf;
-  const queue = ({ waiting }: { waiting: number }) =>
+  const waitingText = ({ waiting }: { waiting: number }) =>
     waiting > 0 && text.waiting({ count: waiting });
   if (share) return [share.quantity - share.taken, text.yours({ pack: wine.packSize })];
   if (wine.available > 0) return [wine.available, messages.left({ pack: wine.packSize })];
-  if (!release) return [!wine.forSale ? text.offSale : text.soldOut, queue(wine)];
+  if (!release) return [!wine.forSale ? text.offSale : text.soldOut, waitingText(wine)];
   if (release.ballot) return [text.inBallot];
   if (release.status === "SCHEDULED")
     return [`${weekday(release.startsAt)} ${time(release.startsAt)}`, text.onSale];
   return release.status === "OPEN"
     ? [release.remaining, text.leftInRelease({ pack: wine.packSize })]
-    : [text.inRelease, queue(release)];
+    : [text.inRelease, waitingText(release)];
 }

@@ -51,7 +51,7 @@ export type DiscountQuote = Api["DiscountQuote"];
 export type Discount = Api["Discount"];
 export type Claim = Narrowed<
   Api["ClaimResponse"],
-  { outcome: "ASSIGNED"; couponCode: string } | { outcome: "WAITING"; position: number }
+  { outcome: "ASSIGNED"; couponCode: string } | { outcome: "WAITLISTED"; position: number }
 >;
 
 export type Sale = Api["SaleView"];
@@ -64,7 +64,7 @@ export type OwnAllocationRequest = Api["OwnAllocationRequest"];
 export type Entry = Narrowed<
   Api["EntryView"],
   | { outcome: "ADMITTED"; orderId: string; number: number; receipt: string }
-  | { outcome: "WAITING"; position: number }
+  | { outcome: "WAITLISTED"; position: number }
   | { outcome: "QUEUED"; position: number; ticket: string; retryAfter: number }
   | { outcome: "IN_LOTTERY"; drawAt: string; lotReceipt: string }
 >;

@@ -5,7 +5,7 @@ import { away, isLoggedIn, refreshIfExpired } from "./session";
 
 /** A change of one of the customer's orders, waitlist positions or coupons. */
 type Change = {
-  type: "order" | "queue" | "coupon";
+  type: "order" | "position" | "coupon";
   id: string;
   status: string;
   position?: number;

@@ -16,11 +16,11 @@ export const CURRENT_SALES = apiPath("/api/sales", { current: true, size: 100 })
  * Whether a customer may still get bottles from a release. Even a sold-out release may have a
  * waitlist, or bottles for a later tier.
  */
-export const hasChances = ({ status, waitingLine, tiers, ballot }: Sale) =>
+export const hasChances = ({ status, hasWaitlist, tiers, ballot }: Sale) =>
   ballot?.stage === "DRAWN"
     ? false
     : status === "SOLD_OUT"
-      ? waitingLine || !!tiers
+      ? hasWaitlist || !!tiers
       : status !== "CLOSED";
 
 /** The terms and numbers of one wine of a sale. */

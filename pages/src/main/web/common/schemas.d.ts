@@ -1261,7 +1261,7 @@ export interface components {
             at: string;
             lastSoldAt?: string;
             position?: number;
-            result: "WAITING" | "LEFT" | "NOT_SERVED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "SALE_NOT_OPEN" | "SALE_CLOSED" | "LOT_ENTERED" | "LOT_WITHDRAWN" | "LOT_EXCLUDED";
+            result: "WAITLISTED" | "LEFT" | "NOT_SERVED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "SALE_NOT_OPEN" | "SALE_CLOSED" | "LOT_ENTERED" | "LOT_WITHDRAWN" | "LOT_EXCLUDED";
         };
         AuditView: {
             database: components["schemas"]["Side"];
@@ -1527,7 +1527,7 @@ export interface components {
         };
         ClaimResponse: {
             couponCode?: string;
-            outcome: "ASSIGNED" | "WAITING";
+            outcome: "ASSIGNED" | "WAITLISTED";
             position?: number;
         };
         ClaimToken: {
@@ -1951,7 +1951,7 @@ export interface components {
             lotReceipt?: string;
             number?: number;
             orderId?: string;
-            outcome: "ADMITTED" | "WAITING" | "QUEUED" | "IN_LOTTERY";
+            outcome: "ADMITTED" | "WAITLISTED" | "QUEUED" | "IN_LOTTERY";
             position?: number;
             receipt?: string;
             retryAfter?: number;
@@ -1973,7 +1973,7 @@ export interface components {
             safeguards?: components["schemas"]["Safeguards"] | null;
             startsAt?: string;
             tiers?: components["schemas"]["Tier"][] | null;
-            waitingLine?: boolean;
+            hasWaitlist?: boolean;
             paymentMethods?: components["schemas"]["PaymentMethodForm"][] | null;
         };
         SaleItem: {
@@ -2020,7 +2020,7 @@ export interface components {
             tiers?: components["schemas"]["Tier"][];
             unpaid?: number;
             waiting: number;
-            waitingLine: boolean;
+            hasWaitlist: boolean;
             paymentMethods?: components["schemas"]["OfferedMethod"][];
         };
         ExampleRow: {
@@ -2686,7 +2686,7 @@ export interface components {
             startsAt: string;
             story?: components["schemas"]["StoryForm"];
             tiers?: components["schemas"]["Tier"][];
-            waitingLine?: boolean;
+            hasWaitlist?: boolean;
             paymentMethods?: components["schemas"]["PaymentMethodForm"][];
         };
         NewSaleItem: {
@@ -6398,7 +6398,7 @@ export interface operations {
     releaseReportEntries: {
         parameters: {
             query?: {
-                outcome?: "ADMITTED" | "WAITING" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "SALE_NOT_OPEN" | "SALE_CLOSED" | null;
+                outcome?: "ADMITTED" | "WAITLISTED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "SALE_NOT_OPEN" | "SALE_CLOSED" | null;
                 page?: number;
                 size?: number;
                 after?: string | null;

@@ -71,4 +71,4 @@ export { ReleaseBox } from "./wine/ReleaseBox";
 export { SoldOutBox } from "./wine/SoldOutBox";
 export { Reminder } from "./release/Reminder";
 export { Invitation } from "./release/Invitation";
-export { Waiting, WaitingRoom } from "./release/queues";
+export { Waitlisted, WaitingRoom } from "./release/waiting";

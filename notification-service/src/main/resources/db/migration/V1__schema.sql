@@ -115,7 +115,7 @@ create index mail_without_reason on mail (id)
 
 -- Finds the notices to delete. It leaves out the frequent order emails, which are kept longer.
 create index mail_notice_age on mail (created_at)
-    where kind not in ('PAYMENT_REQUEST', 'RESERVATION_SERVED', 'PAYMENT_REMINDER', 'ORDER_PAID',
+    where kind not in ('PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT', 'PAYMENT_REMINDER', 'ORDER_PAID',
                        'PAYMENT_INSTRUCTIONS', 'OFFLINE_PAYMENT_REMINDER', 'INVOICE_ISSUED',
                        'ORDER_SHIPPED', 'ORDER_READY', 'PICKUP_REMINDER', 'ORDER_COLLECTED',
                        'OUT_OF_STOCK', 'ORDER_TIMED_OUT', 'ORDER_CANCELED', 'ORDER_REFUNDED');

@@ -131,7 +131,7 @@ create index customer_order_tracking_numbers on customer_order using gin (plain_
     where parcels is not null;
 
 -- Staff read all orders in the order in which they were stored, and go on where they stopped. Ids do
--- not have that order: an order from the queue of a release has the id of the customer's place in it.
+-- not have that order: an order from the waitlist of a release has the id of the customer's place in it.
 create index customer_order_stored on customer_order (number, id);
 create index customer_order_status on customer_order (status, number, id);
 
@@ -578,7 +578,7 @@ create table sale (
 
     -- How a release admits its customers.
     per_customer           integer     not null,
-    waiting_line           boolean     not null,
+    has_waitlist           boolean     not null,
     arrivals_per_second    integer,
     tiers                  jsonb,      -- who can enter from when on; null if all can from the start
     lottery_seconds        bigint,     -- null for one second

@@ -67,7 +67,7 @@ function storyOfAttempt(participation: Participation, { result, at, position, la
   switch (result) {
     case "SOLD_OUT":
       return `${words.soldOut({ at: came })} ${lastSoldAt ? words.lastSold({ at: during(participation, lastSoldAt, format) }) : ""}`;
-    case "WAITING":
+    case "WAITLISTED":
       return words.onWaitlist({ at: came, place: ordinal(position!) });
     case "NOT_SERVED":
       return words.notServed({ at: came, place: ordinal(position!) });
@@ -102,8 +102,8 @@ export function verdictOf(participation: Participation): [label: string, look: s
     return [words.verdicts.toPay({ units: bottles("warning") }), "warning"];
   if (bottles("success") > 0)
     return [words.verdicts.bought({ units: bottles("success") }), "success"];
-  if (participation.attempts.some(({ result }) => result === "WAITING")) {
-    return [text.entryOutcomes.WAITING, "warning"];
+  if (participation.attempts.some(({ result }) => result === "WAITLISTED")) {
+    return [text.entryOutcomes.WAITLISTED, "warning"];
   }
   return participation.isOver ? [words.verdicts.none, "ended"] : [words.verdicts.noneYet, ""];
 }

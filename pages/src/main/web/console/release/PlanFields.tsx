@@ -34,7 +34,7 @@ export function PlanFields({ form }: Props) {
       <details>
         <summary>{text.plan.more({ isBallot, hasSeveral })}</summary>
         <div class="stack">
-          {!isBallot && <Check form={form} name="waitingLine" label={text.withWaitlist} />}
+          {!isBallot && <Check form={form} name="hasWaitlist" label={text.withWaitlist} />}
           <PaymentWindow form={form} />
           {!hasSeveral && <NameAndMinimum form={form} />}
         </div>

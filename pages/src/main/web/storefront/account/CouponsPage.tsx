@@ -10,7 +10,7 @@ import { isConnected, useChanges } from "../../common/live";
 import { enterOnce } from "../../common/postOnce";
 import { useLoaded } from "../../common/useLoaded";
 import { Failure } from "../../common/Failure";
-import { LeaveQueue } from "../LeaveQueue";
+import { LeaveButton } from "../LeaveButton";
 import { Unloaded } from "../Unloaded";
 import { mayHavePlace, rememberPlace } from "../places";
 import { useAction } from "../../common/useAction";
@@ -118,7 +118,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
     }
     if (change?.id !== campaign.id) return;
     if (change.status === "LEFT") setClaim(null);
-    else if (change.position) setClaim({ outcome: "WAITING", position: change.position });
+    else if (change.position) setClaim({ outcome: "WAITLISTED", position: change.position });
   });
   const text = accountTexts.coupons;
   const take = () =>
@@ -139,10 +139,10 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
         <p class="soft">{termsOf(campaign)}</p>
         <Failure of={problem} />
       </div>
-      {current?.outcome === "WAITING" ? (
+      {current?.outcome === "WAITLISTED" ? (
         <div class="row">
-          <span class="badge">{orderTexts.orders.inQueue({ position: current.position })}</span>
-          <LeaveQueue
+          <span class="badge">{orderTexts.orders.onWaitlist({ position: current.position })}</span>
+          <LeaveButton
             place={apiPath("/api/coupon-campaigns/{campaignId}/claims/me", {
               campaignId: campaign.id,
             })}
@@ -158,7 +158,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
         </button>
       ) : (
         <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
-          {campaign.remaining > 0 ? text.take : text.joinLine({ place: campaign.waiting + 1 })}
+          {campaign.remaining > 0 ? text.take : text.joinWaitlist({ place: campaign.waiting + 1 })}
         </button>
       )}
     </li>

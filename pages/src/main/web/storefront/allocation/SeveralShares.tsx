@@ -96,7 +96,7 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
             {orders.map(({ orderId, quantity, paid }) => (
               <p key={orderId}>
                 {text.order({ count: quantity, isPaid: paid, pack: wine.packSize })}{" "}
-                <a href={`/orders/${orderId}`}>{messages.queue.showOrder}</a>
+                <a href={`/orders/${orderId}`}>{messages.waitlist.showOrder}</a>
               </p>
             ))}
             {status === "GRANTING" && requested > granted && <p>{text.requestPending}</p>}

@@ -14,7 +14,7 @@ import { call, isLoggedIn } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { isAnswered, useLoaded } from "../../common/useLoaded";
 import { keepReceipt } from "../keptReceipt";
-import { LeaveQueue } from "../LeaveQueue";
+import { LeaveButton } from "../LeaveButton";
 import { BallotProof } from "../release/BallotProof";
 import { LotReceipt } from "../release/InLottery";
 import { BallotRules } from "./BallotRules";
@@ -43,7 +43,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   const entry = own.data;
   useEffect(() => void own.reload(), [ballot.stage]);
   useChanges((change) => {
-    const isNews = change ? change.id !== entry?.orderId : entry?.outcome === "WAITING";
+    const isNews = change ? change.id !== entry?.orderId : entry?.outcome === "WAITLISTED";
     if (entry && isNews) void own.reload();
   });
   const choice = useChoice(id, items, sale.minimumBottles);
@@ -91,7 +91,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
         <button class="button" type="button" onClick={toggleChange}>
           {isChanging ? text.stay : text.change}
         </button>
-        <LeaveQueue place={ownPath} reload={afterWithdrawal} text={text} />
+        <LeaveButton place={ownPath} reload={afterWithdrawal} text={text} />
       </BallotStatus>
       {props.story}
       <OfferedWines items={items} choice={isChoosing ? choice : undefined}>

@@ -4,7 +4,7 @@ import type { Entry, Order, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { ordinal } from "../../common/format";
 import { titleOf } from "../../common/wineTexts";
-import { LeaveQueue } from "../LeaveQueue";
+import { LeaveButton } from "../LeaveButton";
 import { bottlesOf, hasEnded, isUnpaid } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
@@ -74,8 +74,8 @@ const unitsHeld = ({ items = [] }: Entry, order: Order) =>
 /** The status of a customer who got no bottle, and waits for at least one wine. */
 export const OnWaitlists = (props: Props) => (
   <>
-    <StatusPanel title={messages.queue.title}>
-      <p>{messages.release.inLineDetail}</p>
+    <StatusPanel title={messages.waitlist.title}>
+      <p>{messages.release.waitlistedDetail}</p>
     </StatusPanel>
     <Places {...props} got={{}} canEnter />
   </>
@@ -112,7 +112,7 @@ function Places({
               {position && isOpen && (
                 <div class="row">
                   <span class="badge">{text.position({ place: ordinal(position) })}</span>
-                  <LeaveQueue
+                  <LeaveButton
                     place={apiPath("/api/sales/{id}/entries/me", { id: sale.id, productId })}
                     reload={reload}
                   />

@@ -13,7 +13,7 @@ import { UnderWay } from "../order/UnderWay";
 import { mayHavePlace } from "../places";
 import { InLottery, LotReceipt } from "../release/InLottery";
 import { Cancelled, Checklist, LotteryRules } from "../release/parts";
-import { WaitingRoom } from "../release/queues";
+import { WaitingRoom } from "../release/waiting";
 import { ReceiptCheck } from "../release/ReceiptCheck";
 import { useEntry } from "../release/useEntry";
 import { StatusPanel } from "../StatusPanel";
@@ -68,7 +68,7 @@ export function SeveralWines(props: OfferProps) {
     <>
       {entry?.outcome === "ADMITTED" && !sale.cancellationMessage ? (
         <Admitted key={entry.orderId} {...outcome} entry={entry} />
-      ) : entry?.outcome === "WAITING" && !isOver ? (
+      ) : entry?.outcome === "WAITLISTED" && !isOver ? (
         <OnWaitlists {...outcome} entry={entry} />
       ) : (
         <>
@@ -139,7 +139,7 @@ function Status({ sale, opening, own: { entry, reload }, RemindMe }: Props) {
   if (!opening.isEarly && sale.status === "SOLD_OUT") {
     return (
       <StatusPanel title={text.allTaken} settled>
-        {sale.waitingLine && <p>{text.canQueue}</p>}
+        {sale.hasWaitlist && <p>{text.canJoinWaitlist}</p>}
       </StatusPanel>
     );
   }
@@ -157,7 +157,7 @@ function Enter({ sale, opening, choice, own }: Props) {
     if (opening.isTooEarly) return messages.release.opensAt({ at: time(opening.at) });
     if (!isLoggedIn()) return messages.layout.signIn;
     if (opening.isEarly && isDrawn(sale)) return messages.release.lottery.enter;
-    return isSoldOut && sale.waitingLine ? text.joinQueues : text.order;
+    return isSoldOut && sale.hasWaitlist ? text.joinWaitlists : text.order;
   };
   // A choice below the minimum is sent, because only the server knows whether the minimum yields.
   const isBlocked =
@@ -170,7 +170,7 @@ function Enter({ sale, opening, choice, own }: Props) {
     <>
       <IfFewer
         choice={choice}
-        words={sale.waitingLine ? { ...text.ifFewer, rest: text.restAndQueue } : text.ifFewer}
+        words={sale.hasWaitlist ? { ...text.ifFewer, rest: text.restAndWaitlist } : text.ifFewer}
       />
       <ChoiceBar
         choice={choice}
@@ -187,11 +187,11 @@ function Enter({ sale, opening, choice, own }: Props) {
 const unitsOf = ({ wine }: OfferItem, count: number) =>
   messages.units({ count, pack: wine.packSize });
 
-function stockOf(item: OfferItem, { waitingLine }: Sale) {
+function stockOf(item: OfferItem, { hasWaitlist }: Sale) {
   if (item.left === undefined || item.status === "CLOSED")
     return text.inAll({ units: unitsOf(item, item.quantity) });
   if (item.status === "SCHEDULED") return text.notYet;
   if (item.left > 0) return text.left({ units: unitsOf(item, item.left) });
   const { soldOut, waiting } = messages.shelf;
-  return waitingLine ? `${soldOut} · ${waiting({ count: item.waiting })}` : soldOut;
+  return hasWaitlist ? `${soldOut} · ${waiting({ count: item.waiting })}` : soldOut;
 }

@@ -54,14 +54,14 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
     case "BACKORDERED": {
       const position = order.position ?? 1;
       return (
-        <StatusPanel title={messages.queue.title}>
+        <StatusPanel title={messages.waitlist.title}>
           <p class="number">
             {position}
             <small>{ordinalEnding(position)}</small>
           </p>
-          <p>{messages.queue.detail({ ahead: position - 1 })}</p>
+          <p>{messages.waitlist.detail({ ahead: position - 1 })}</p>
           <div class="row">
-            <CancelButton order={order} reload={reload} label={messages.queue.leave} />
+            <CancelButton order={order} reload={reload} label={messages.waitlist.leave} />
           </div>
         </StatusPanel>
       );

@@ -109,7 +109,7 @@ function Badge({ order }: { order: Order }) {
                     : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`,
               })
             : order.status === "BACKORDERED"
-              ? text.inQueue({ position: order.position ?? 1 })
+              ? text.onWaitlist({ position: order.position ?? 1 })
               : text.statuses[order.status]}
         </span>
       </span>

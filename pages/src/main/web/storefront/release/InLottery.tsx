@@ -6,7 +6,7 @@ import type { Entry } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { time } from "../../common/format";
 import { keepReceipt, keptReceipt } from "../keptReceipt";
-import { LeaveQueue } from "../LeaveQueue";
+import { LeaveButton } from "../LeaveButton";
 import { SaveReceipt } from "../SaveReceipt";
 import { StatusPanel } from "../StatusPanel";
 import { claimsOf } from "./signedClaims";
@@ -42,7 +42,7 @@ export function InLottery({ sale, entry, pack, reload }: Props) {
       )}
       <p class="soft">{text.stay({ at: time(entry.drawAt) })}</p>
       <div class="row">
-        <LeaveQueue
+        <LeaveButton
           place={apiPath("/api/sales/{id}/entries/me", { id: sale })}
           reload={() => {
             keepReceipt(sale, undefined);

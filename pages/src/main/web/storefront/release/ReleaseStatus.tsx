@@ -27,7 +27,7 @@ const Admitted = laterPart((later) => later.Admitted);
 const Choice = laterPart((later) => later.Choice);
 const InLottery = laterPart((later) => later.InLottery);
 const LotReceipt = laterPart((later) => later.LotReceipt);
-const Waiting = laterPart((later) => later.Waiting);
+const Waitlisted = laterPart((later) => later.Waitlisted);
 const WaitingRoom = laterPart((later) => later.WaitingRoom);
 
 type Props = { sale: Sale; wine: Wine; reload: () => Promise<void> };
@@ -99,8 +99,8 @@ function Status({
   }
   if (entry?.outcome === "QUEUED")
     return <WaitingRoom pack={wine.packSize} sale={sale} entry={entry} reload={reload} />;
-  if (entry?.outcome === "WAITING") {
-    return <Waiting pack={wine.packSize} sale={sale} position={entry.position} reload={reload} />;
+  if (entry?.outcome === "WAITLISTED") {
+    return <Waitlisted pack={wine.packSize} sale={sale} position={entry.position} reload={reload} />;
   }
   const isEarly = (sale.status === "SCHEDULED" || opensAt !== sale.startsAt) && secondsLeft > 0;
   if (isEarly && secondsLeft > lotterySeconds(sale) && entry?.outcome !== "IN_LOTTERY") {
@@ -137,12 +137,12 @@ function Status({
     return (
       <StatusPanel title={text.soldOut({ count: sale.quantity, pack: wine.packSize })} settled>
         {!isJustSoldOut && <Unpaid sale={sale} />}
-        {sale.waitingLine && choice}
+        {sale.hasWaitlist && choice}
         <Failure of={problem} />
         <div class="row">
-          {sale.waitingLine && (
+          {sale.hasWaitlist && (
             <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
-              {text.joinLine({ place: sale.waiting + 1 })}
+              {text.joinWaitlist({ place: sale.waiting + 1 })}
             </button>
           )}
           <a class="button" href="/">

@@ -99,9 +99,9 @@ export function useEntry(
 
   useChanges((change) => {
     if (change ? change.id === sale.id : lastPosition(entry) > 0) {
-      if (change?.status === "WAITING" && change.position) {
-        setEntered({ outcome: "WAITING", position: change.position });
-      } else if (change?.status === "LEFT" && entry?.outcome === "WAITING" && !wantsMore) {
+      if (change?.status === "WAITLISTED" && change.position) {
+        setEntered({ outcome: "WAITLISTED", position: change.position });
+      } else if (change?.status === "LEFT" && entry?.outcome === "WAITLISTED" && !wantsMore) {
         // The whole waitlist leaves when the release closes, and there is no entry to ask for.
         setEntered(null);
       } else {
@@ -128,6 +128,6 @@ export function useEntry(
  */
 const lastPosition = (entry: Entry | undefined) =>
   Math.max(
-    entry?.outcome === "WAITING" ? entry.position : 0,
+    entry?.outcome === "WAITLISTED" ? entry.position : 0,
     ...(entry?.items ?? []).map((it) => it.position ?? 0),
   );

@@ -142,7 +142,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
 }
 
 function Backordered({ order }: { order: Order }) {
-  const text = messages.queue;
+  const text = messages.waitlist;
   const position = order.position ?? 1;
   return (
     <section class="status-panel stack">

@@ -13,7 +13,7 @@ public interface CouponApiProblem {
     Problem CAMPAIGN_LIMIT_REACHED =
             new Problem("CAMPAIGN_LIMIT_REACHED", 409, "Too many coupons for one campaign");
     Problem CLAIM_NOT_FOUND = new Problem("CLAIM_NOT_FOUND", 404, "You have no claim");
-    Problem NOT_IN_QUEUE = new Problem("NOT_IN_QUEUE", 404, "You are not in the queue");
+    Problem NOT_WAITING = new Problem("NOT_WAITING", 404, "You are not on the waitlist");
     Problem INELIGIBLE = new Problem("INELIGIBLE", 403, "You cannot claim this coupon");
     Problem COUPON_NOT_FOUND = new Problem("COUPON_NOT_FOUND", 404, "You do not have this coupon");
     Problem COUPON_IN_USE = new Problem("COUPON_IN_USE", 409, "An order is using the coupon");

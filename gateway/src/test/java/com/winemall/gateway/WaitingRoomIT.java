@@ -98,7 +98,7 @@ class WaitingRoomIT {
         var page = "/sales/" + UUID.randomUUID();
         FakeBackends.ORDERS.script(
                 "/api" + page,
-                _ -> Mono.just(Map.of("status", status, "waitingLine", hasWaitlist)));
+                _ -> Mono.just(Map.of("status", status, "hasWaitlist", hasWaitlist)));
         Client.of(port).get("/api" + page, "Sec-Fetch-Site", "same-origin");
 
         var response = Client.of(port).get(page, "Accept-Language", "en");

@@ -4,7 +4,7 @@
 -- is written here is what holds.
 create table pool (
     pool_id uuid primary key,
-    has_queue boolean not null,
+    has_waitlist boolean not null,
     -- The arrivals that the waiting room lets in each second; 0 if there is no waiting room.
     rate integer not null,
     opens_at timestamptz not null,
@@ -51,7 +51,7 @@ create table place (
     quantity integer not null,
     state text not null,
     number bigint,
-    from_queue boolean not null,
+    from_waitlist boolean not null,
     arrived_at timestamptz not null,
     admitted_at timestamptz,
     ended_at timestamptz,
@@ -69,14 +69,14 @@ create table place (
     constraint place_reference unique (reference, item),
     constraint place_number unique (pool_id, number, item),
     constraint place_state check (
-        state in ('WAITING', 'ADMITTED', 'SOLD', 'LEFT', 'RELEASED', 'REFUSED')),
+        state in ('WAITLISTED', 'ADMITTED', 'SOLD', 'LEFT', 'RELEASED', 'REFUSED')),
     constraint place_quantity check (quantity > 0),
     constraint place_given_back check (told_back between 0 and given_back and given_back <= quantity)
 );
 
-create unique index place_live on place (pool_id, person, item) where state in ('WAITING', 'ADMITTED');
+create unique index place_live on place (pool_id, person, item) where state in ('WAITLISTED', 'ADMITTED');
 create index place_untold on place (pool_id, ticket) where untold_epoch is not null;
-create index place_waiting on place (pool_id, ticket) where state = 'WAITING';
+create index place_waiting on place (pool_id, ticket) where state = 'WAITLISTED';
 
 -- What was counted at the door in one second.
 create table pool_second (
@@ -87,7 +87,7 @@ create table pool_second (
     constraint pool_second_pkey primary key (pool_id, at, code)
 );
 
--- People who still have to be taken out of the queues of all pools.
+-- People who still have to be taken off the waitlists of all pools.
 create table departure (
     person uuid        primary key,
     due_at timestamptz not null

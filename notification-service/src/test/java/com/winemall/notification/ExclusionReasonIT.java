@@ -41,7 +41,7 @@ class ExclusionReasonIT {
     private void exclude() {
         var now = TestClock.now();
         var ballot = new SaleId(UUID.randomUUID());
-        try (var notices = TestTopic.open(Topics.ORDER_QUEUES)) {
+        try (var notices = TestTopic.open(Topics.ORDER_NOTICES)) {
             notices.send(
                     new BallotEntryExcluded(ballot, customer, 1, "Spring", "Same card", now, now));
         }

@@ -30,7 +30,7 @@ public class Neighbours {
     public static final TestTopic<LinkRequest> LINKS = TestTopic.open(Topics.USER_LINKS);
     public static final TestTopic<OrderOutcome> OUTCOMES = TestTopic.open(Topics.ORDER_OUTCOMES);
     public static final TestTopic<OrderEvent> ORDERS = TestTopic.open(Topics.ORDER_EVENTS);
-    public static final TestTopic<SaleNotice> QUEUES = TestTopic.open(Topics.ORDER_QUEUES);
+    public static final TestTopic<SaleNotice> NOTICES = TestTopic.open(Topics.ORDER_NOTICES);
     public static final TestTopic<InvoiceIssued> INVOICES = TestTopic.open(Topics.ORDER_INVOICES);
     public static final TestTopic<CouponEvent> COUPONS = TestTopic.open(Topics.COUPON_EVENTS);
     public static final TestTopic<ProductEvent> PRODUCTS = TestTopic.open(Topics.PRODUCT_EVENTS);

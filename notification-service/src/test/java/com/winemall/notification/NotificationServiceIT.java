@@ -4,7 +4,7 @@ import static com.winemall.notification.Neighbours.COUPONS;
 import static com.winemall.notification.Neighbours.LINKS;
 import static com.winemall.notification.Neighbours.ORDERS;
 import static com.winemall.notification.Neighbours.OUTCOMES;
-import static com.winemall.notification.Neighbours.QUEUES;
+import static com.winemall.notification.Neighbours.NOTICES;
 import static com.winemall.notification.Neighbours.SES;
 import static com.winemall.notification.Neighbours.USERS;
 import static com.winemall.test.TestTokens.admin;
@@ -734,7 +734,7 @@ class NotificationServiceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"ko", "en"})
-    void a_customer_gets_one_mail_for_each_coupon_from_the_queue(String locale) {
+    void a_customer_gets_one_mail_for_each_coupon_from_the_waitlist(String locale) {
         var campaign = new CampaignId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", locale));
 
@@ -962,7 +962,7 @@ class NotificationServiceIT {
         var end = Instant.parse("2099-12-04T09:00:00Z");
         USERS.send(registered("Jane", "en"));
 
-        QUEUES.send(
+        NOTICES.send(
                 new SaleNotice.AllocationEnding(
                         event,
                         customer,
@@ -979,7 +979,7 @@ class NotificationServiceIT {
                         null,
                         now.minusSeconds(1),
                         now.minusSeconds(9)));
-        QUEUES.send(
+        NOTICES.send(
                 new SaleNotice.AllocationOffered(
                         event,
                         customer,
@@ -997,7 +997,7 @@ class NotificationServiceIT {
                         end,
                         now,
                         null));
-        QUEUES.send(
+        NOTICES.send(
                 new SaleNotice.AllocationOffered(
                         event,
                         customer,
@@ -1015,7 +1015,7 @@ class NotificationServiceIT {
                         end,
                         now,
                         null));
-        QUEUES.send(
+        NOTICES.send(
                 new SaleNotice.AllocationOffered(
                         event,
                         customer,
@@ -1033,7 +1033,7 @@ class NotificationServiceIT {
                         end,
                         now,
                         null));
-        QUEUES.send(
+        NOTICES.send(
                 new SaleNotice.AllocationEnding(
                         event,
                         customer,
@@ -1050,8 +1050,8 @@ class NotificationServiceIT {
                         null,
                         end,
                         now));
-        QUEUES.send(new SaleNotice.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
-        QUEUES.send(new SaleNotice.AllocationRequestNotGranted(event, customer, 5, "Spring", now, null));
+        NOTICES.send(new SaleNotice.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
+        NOTICES.send(new SaleNotice.AllocationRequestNotGranted(event, customer, 5, "Spring", now, null));
 
         sending.await().until(() -> SES.mailsTo(address).size() >= 5);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
@@ -1070,17 +1070,17 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_place_in_a_queue_is_not_announced_after_its_end() {
+    void a_waitlist_position_is_not_announced_after_its_end() {
         var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
         var cancelledSale = new SaleId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", "en"));
-        QUEUES.send(new WaitlistClosed(event, customer, 7, "Noon", DUE, null));
-        QUEUES.send(new SaleCancelled(cancelledSale, customer, 0, "Night", "Corked.", DUE, null));
+        NOTICES.send(new WaitlistClosed(event, customer, 7, "Noon", DUE, null));
+        NOTICES.send(new SaleCancelled(cancelledSale, customer, 0, "Night", "Corked.", DUE, null));
         sending.await().until(() -> SES.mailsTo(address).size() == 2);
 
-        QUEUES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, DUE, null));
-        QUEUES.send(new WaitlistJoined(cancelledSale, customer, 3, "Night", 5, DUE, null));
-        QUEUES.send(new WaitlistJoined(event, customer, 8, "Evening", 5, DUE, null));
+        NOTICES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, DUE, null));
+        NOTICES.send(new WaitlistJoined(cancelledSale, customer, 3, "Night", 5, DUE, null));
+        NOTICES.send(new WaitlistJoined(event, customer, 8, "Evening", 5, DUE, null));
 
         sending.await()
                 .until(() ->
@@ -1092,7 +1092,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_customer_gets_one_mail_when_joining_a_queue_and_one_when_it_closes() {
+    void a_customer_gets_one_mail_when_joining_a_waitlist_and_one_when_it_closes() {
         var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
         var campaign = new CampaignId(UuidCreator.getTimeOrderedEpoch());
         var now = TestClock.now();
@@ -1104,17 +1104,17 @@ class NotificationServiceIT {
         OUTCOMES.send(
                 new OrderBackordered(
                         order, 2, customer, newProduct(), LocalizedText.of("Barolo"), 2, DUE));
-        QUEUES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, now, null));
-        QUEUES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, now, null));
+        NOTICES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, now, null));
+        NOTICES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, now, null));
         COUPONS.send(new CouponWaitlisted(campaign, customer, 8, 9, "Spring", now));
         COUPONS.send(new CouponWaitlisted(campaign, customer, 9, 8, null, now));
         COUPONS.send(new CouponWaitlistLeft(campaign, customer, 10, "Spring", false, now));
         sending.await().until(() -> SES.mailsTo(address).size() >= 3);
-        QUEUES.send(new WaitlistClosed(event, customer, 7, "Noon", now, null));
+        NOTICES.send(new WaitlistClosed(event, customer, 7, "Noon", now, null));
         COUPONS.send(new CouponWaitlistLeft(campaign, customer, 11, "Spring", true, now));
         sending.await().until(() -> SES.mailsTo(address).size() >= 5);
-        QUEUES.send(new SaleCancelled(event, customer, 0, "Noon", "Corked.", now, null));
-        QUEUES.send(new SaleCancelled(event, customer, 0, "Noon", "Corked.", now, null));
+        NOTICES.send(new SaleCancelled(event, customer, 0, "Noon", "Corked.", now, null));
+        NOTICES.send(new SaleCancelled(event, customer, 0, "Noon", "Corked.", now, null));
 
         sending.await().until(() -> SES.mailsTo(address).size() >= 6);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
@@ -1476,7 +1476,7 @@ class NotificationServiceIT {
                             new OrderDelivered(order, 9, customer, DUE),
                             Topics.ORDER_OUTCOMES.name(),
                             new OrderStockReduced(order, 5, customer, 4),
-                            Topics.ORDER_QUEUES.name(),
+                            Topics.ORDER_NOTICES.name(),
                             new WaitlistClosed(
                                     new SaleId(customer.value()), customer, 1, "Noon", DUE, null),
                             Topics.ORDER_INVOICES.name(),

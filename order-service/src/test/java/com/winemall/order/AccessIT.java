@@ -39,7 +39,7 @@ class AccessIT {
     }
 
     @Test
-    void an_address_has_to_be_confirmed_for_a_sale_and_for_a_place_in_the_queue() {
+    void an_address_has_to_be_confirmed_for_a_sale_and_for_a_backorder() {
         var unconfirmed = Client.newPerson(port, TestTokens::unconfirmed);
         var confirmed = Client.customer(port);
 

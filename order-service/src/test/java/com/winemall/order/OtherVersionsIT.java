@@ -93,7 +93,7 @@ class OtherVersionsIT {
         jdbc.sql(
                         """
                         insert into sale (
-                            id, offer_id, name, product_id, quantity, per_customer, waiting_line, starts_at,
+                            id, offer_id, name, product_id, quantity, per_customer, has_waitlist, starts_at,
                             opens_at, ends_at, status, requests, created_at, due_at)
                         values (
                             :id, :id, 'of another version', :id, 500, 1, false, :now + interval '1 hour',

@@ -18,7 +18,7 @@ class AccountDeletionListener extends BatchListener<UserEvent> {
     private final PersonalDataEraser eraser;
 
     AccountDeletionListener(AccountDeletionJob deletions, PersonalDataEraser eraser) {
-        super(Topics.USER_EVENTS, "queues");
+        super(Topics.USER_EVENTS, "waitlists");
         this.deletions = deletions;
         this.eraser = eraser;
     }

@@ -47,7 +47,7 @@ class ClaimController {
             description =
                     """
                     Returns 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with
-                    `WAITING` and a waitlist `position`. A retry returns 200 with the current state.
+                    `WAITLISTED` and a waitlist `position`. A retry returns 200 with the current state.
 
                     Returns `CAMPAIGN_NOT_OPEN` before `validFrom`, after `validUntil` and while the
                     campaign is paused, and 503 while Redis is unavailable.
@@ -72,7 +72,7 @@ class ClaimController {
             content = @Content(schema = @Schema(implementation = ClaimResponse.class)))
     @ApiResponse(
             responseCode = "202",
-            description = "WAITING",
+            description = "WAITLISTED",
             content = @Content(schema = @Schema(implementation = ClaimResponse.class)))
     ResponseEntity<?> claim(
             @PathVariable UUID campaignId, Caller caller, HttpServletRequest request) {
@@ -102,7 +102,7 @@ class ClaimController {
             summary = "Leave a campaign's waitlist",
             description = "To return an assigned coupon, use `DELETE /api/coupons/{code}`.")
     @RolesAllowed("CUSTOMER")
-    @ProblemCodes("404 NOT_IN_QUEUE")
+    @ProblemCodes("404 NOT_WAITING")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(@PathVariable UUID campaignId, Caller caller) {
@@ -110,7 +110,7 @@ class ClaimController {
             case LEFT -> {}
             case NOT_WAITING ->
                     throw new ProblemException(
-                            CouponApiProblem.NOT_IN_QUEUE,
+                            CouponApiProblem.NOT_WAITING,
                             "If you got a coupon in the meantime, you can give it back");
             case NOT_READY -> throw ClaimEntryHandler.unavailable();
         }

@@ -167,7 +167,7 @@ class ClaimEntryHandler implements EntryApi<Claim> {
         var status =
                 switch (claim.outcome()) {
                     case ASSIGNED -> HttpStatus.CREATED;
-                    case WAITING -> HttpStatus.ACCEPTED;
+                    case WAITLISTED -> HttpStatus.ACCEPTED;
                 };
         return ResponseEntity.status(status)
                 .location(URI.create(pathOf(campaignId.toString()) + "/me"))

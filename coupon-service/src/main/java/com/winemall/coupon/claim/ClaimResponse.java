@@ -16,12 +16,12 @@ public record ClaimResponse(
         return new ClaimResponse(Outcome.ASSIGNED, code.readable(), null);
     }
 
-    static ClaimResponse waiting(long position) {
-        return new ClaimResponse(Outcome.WAITING, null, position);
+    static ClaimResponse waitlisted(long position) {
+        return new ClaimResponse(Outcome.WAITLISTED, null, position);
     }
 
     public enum Outcome {
         ASSIGNED,
-        WAITING
+        WAITLISTED
     }
 }

@@ -85,8 +85,8 @@ public class ClaimService {
                             .or(() -> coupons.codeOf(campaignId, customerId))
                             .map(code -> new Claimed(ClaimResponse.assigned(code), false));
             case AdmissionResult.AlreadyIn _ -> earlier(campaignId, customerId);
-            case AdmissionResult.Waiting it ->
-                    Optional.of(new Claimed(ClaimResponse.waiting(it.position()), it.again()));
+            case AdmissionResult.Waitlisted it ->
+                    Optional.of(new Claimed(ClaimResponse.waitlisted(it.position()), it.again()));
             case AdmissionResult.NotOpen _, AdmissionResult.Closed _, AdmissionResult.Paused _ ->
                     Optional.of(new ClaimOutcome.NotOpen());
             case AdmissionResult.NotReady _, AdmissionResult.Refused _ ->
@@ -107,8 +107,8 @@ public class ClaimService {
     public Optional<ClaimOutcome> find(CampaignId campaignId, CustomerId customerId) {
         return switch (admissions.status(campaignId.value(), customerId.value())) {
             case AdmissionResult.Admitted _ -> earlier(campaignId, customerId);
-            case AdmissionResult.Waiting it ->
-                    Optional.of(new Claimed(ClaimResponse.waiting(it.position()), true));
+            case AdmissionResult.Waitlisted it ->
+                    Optional.of(new Claimed(ClaimResponse.waitlisted(it.position()), true));
             case AdmissionStatus.NotEntered _ -> unlessUnknown(campaignId);
             case AdmissionResult.NotReady _, AdmissionResult.InLottery _ ->
                     Optional.of(undecided(campaignId));

@@ -99,10 +99,10 @@ class CouponRepository {
                         """
                         select campaign.id as campaign_id, name,
                                least(valid_until, revoked_at) as valid_until,
-                               case when state = 'WAITING' then (
+                               case when state = 'WAITLISTED' then (
                                    select count(*)::integer
                                    from place ahead
-                                   where ahead.pool_id = place.pool_id and ahead.state = 'WAITING'
+                                   where ahead.pool_id = place.pool_id and ahead.state = 'WAITLISTED'
                                      and ahead.ticket <= place.ticket)
                                end as position,
                                (select order_id
@@ -114,7 +114,7 @@ class CouponRepository {
                                ) as order_id
                         from campaign
                         join place on place.pool_id = campaign.id
-                        where person = :customer and state in ('WAITING', 'ADMITTED')
+                        where person = :customer and state in ('WAITLISTED', 'ADMITTED')
                           and pool_id = any(array(
                               select campaign_id from coupon
                               where customer_id = :customer and state = 'ASSIGNED'

@@ -106,7 +106,7 @@ class ClaimIT {
                 .matches("([0-9A-HJKMNP-TV-Z]{4}-){3}[0-9A-HJKMNP-TV-Z]{4}");
         assertThat(first.body().has("position")).isFalse();
         assertThat(second.status()).isEqualTo(202);
-        assertThat(second.body().toString()).isEqualTo("{\"outcome\":\"WAITING\",\"position\":1}");
+        assertThat(second.body().toString()).isEqualTo("{\"outcome\":\"WAITLISTED\",\"position\":1}");
         assertThat(mall.look(campaign).path("remaining").asInt()).isZero();
         assertThat(mall.look(campaign).path("waiting").asInt()).isEqualTo(1);
     }
@@ -142,8 +142,8 @@ class ClaimIT {
 
         assertThat(mall.leaveWaitlist(campaign, ben).status()).isEqualTo(204);
 
-        assertThat(mall.leaveWaitlist(campaign, ben).refusal()).isEqualTo("404 NOT_IN_QUEUE");
-        assertThat(mall.leaveWaitlist(campaign, anna).refusal()).isEqualTo("404 NOT_IN_QUEUE");
+        assertThat(mall.leaveWaitlist(campaign, ben).refusal()).isEqualTo("404 NOT_WAITING");
+        assertThat(mall.leaveWaitlist(campaign, anna).refusal()).isEqualTo("404 NOT_WAITING");
         assertThat(mall.claimOf(campaign, ben).refusal()).isEqualTo("404 CLAIM_NOT_FOUND");
         assertThat(mall.claimOf(campaign, cleo).body().path("position").asInt()).isEqualTo(1);
         assertThat(mall.giveBack(coupon, anna).status()).isEqualTo(204);
@@ -294,8 +294,8 @@ class ClaimIT {
         assertThat(totals.path("waiting").asInt()).isEqualTo(2_500);
         assertThat(totals.path("duplicates").asInt()).isGreaterThanOrEqualTo(3_000);
         assertThat(totals.path("requests").asInt()).isGreaterThanOrEqualTo(6_000);
-        var waitingList = waitingListByTicket(campaign);
-        assertThat(positions(waitingList.stream().map(one -> look(campaign, one)).toList()))
+        var waitlist = waitlistByTicket(campaign);
+        assertThat(positions(waitlist.stream().map(one -> look(campaign, one)).toList()))
                 .containsExactlyElementsOf(oneTo(2_500));
         var had = codes(campaign);
         assertThat(had.values()).doesNotHaveDuplicates().hasSize(500);
@@ -316,16 +316,16 @@ class ClaimIT {
         assertThat(given).containsOnly(204);
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->
-                        assertThat(waitingListByTicket(campaign))
-                                .isEqualTo(waitingList.subList(300, 2_500)));
+                        assertThat(waitlistByTicket(campaign))
+                                .isEqualTo(waitlist.subList(300, 2_500)));
         assertThat(counts(campaign)).isEqualTo(List.of(700L, 0L, 2_200L));
         var has = codes(campaign);
-        assertThat(waitingList.subList(0, 300)).allMatch(has::containsKey);
+        assertThat(waitlist.subList(0, 300)).allMatch(has::containsKey);
         assertThat(has).doesNotContainKeys(givingBack.toArray(CustomerId[]::new));
-        assertThat(waitingList.subList(0, 300).stream().map(has::get))
+        assertThat(waitlist.subList(0, 300).stream().map(has::get))
                 .doesNotHaveDuplicates()
                 .doesNotContainAnyElementsOf(had.values());
-        assertThat(positions(List.of(look(campaign, waitingList.get(300))))).containsExactly(1L);
+        assertThat(positions(List.of(look(campaign, waitlist.get(300))))).containsExactly(1L);
         assertThat(
                         events
                                 .await(
@@ -341,7 +341,7 @@ class ClaimIT {
                                                 CouponAssigned::customerId,
                                                 CouponAssigned::couponCode)))
                 .isEqualTo(
-                        waitingList.subList(0, 300).stream()
+                        waitlist.subList(0, 300).stream()
                                 .collect(
                                         Collectors.toMap(
                                                 one -> one, one -> has.get(one).readable())));
@@ -419,7 +419,7 @@ class ClaimIT {
     }
 
     @Test
-    void a_coupon_given_back_without_a_waiting_list_goes_to_the_next_customer() {
+    void a_coupon_given_back_without_a_waitlist_goes_to_the_next_customer() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var code = mall.couponOf(campaign, anna);
@@ -437,9 +437,9 @@ class ClaimIT {
     void a_coupon_given_back_many_times_at_once_is_given_back_once() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
-        var waitingList = customers(3);
+        var waitlist = customers(3);
         var code = mall.couponOf(campaign, anna);
-        waitingList.forEach(one -> mall.claim(campaign, one));
+        waitlist.forEach(one -> mall.claim(campaign, one));
 
         var answers = AllAtOnce.run(10, _ -> mall.giveBack(code, anna));
 
@@ -665,12 +665,12 @@ class ClaimIT {
                 .toList();
     }
 
-    private List<CustomerId> waitingListByTicket(CampaignId campaign) {
+    private List<CustomerId> waitlistByTicket(CampaignId campaign) {
         return jdbc.sql(
                         """
                         select person
                         from place
-                        where pool_id = :campaign and state = 'WAITING'
+                        where pool_id = :campaign and state = 'WAITLISTED'
                         order by ticket
                         """)
                 .param("campaign", campaign.value())

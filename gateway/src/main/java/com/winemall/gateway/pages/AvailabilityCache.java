@@ -50,7 +50,7 @@ class AvailabilityCache {
                         it.path("status").asString("").equals("SOLD_OUT")
                                 && it.path("tiers").isEmpty())
                 .map(it ->
-                        it.path("waitingLine").asBoolean(false)
+                        it.path("hasWaitlist").asBoolean(false)
                                 ? Availability.WAITLIST
                                 : Availability.SOLD_OUT)
                 .orElse(Availability.OPEN);

@@ -390,7 +390,7 @@ final class Samples {
                         null,
                         false));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "cases",
                 new AllocationOffered(
                         SALE,
@@ -403,7 +403,7 @@ final class Samples {
                         AT,
                         null));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "cases",
                 new AllocationEnding(
                         SALE,
@@ -521,12 +521,12 @@ final class Samples {
                 new PaymentDisputed(ORDER, 9, 939_000, "fraudulent", null, AT));
 
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new SaleCancelled(SALE, CUSTOMER, 0, "12월 선착순", "Corked.", AT, null));
-        add(Topics.ORDER_QUEUES, new WaitlistJoined(SALE, CUSTOMER, 61, "12월 선착순", 9, AT, null));
-        add(Topics.ORDER_QUEUES, new WaitlistClosed(SALE, CUSTOMER, 61, "12월 선착순", AT, null));
+        add(Topics.ORDER_NOTICES, new WaitlistJoined(SALE, CUSTOMER, 61, "12월 선착순", 9, AT, null));
+        add(Topics.ORDER_NOTICES, new WaitlistClosed(SALE, CUSTOMER, 61, "12월 선착순", AT, null));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new AllocationOffered(
                         SALE,
                         CUSTOMER,
@@ -538,7 +538,7 @@ final class Samples {
                         AT,
                         null));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new AllocationEnding(
                         SALE,
                         CUSTOMER,
@@ -548,8 +548,8 @@ final class Samples {
                         null,
                         AT,
                         AT));
-        add(Topics.ORDER_QUEUES, new AllocationWithdrawn(SALE, CUSTOMER, 61, "12월 배정", AT, null));
-        add(Topics.ORDER_QUEUES, new AllocationRequestNotGranted(SALE, CUSTOMER, 61, "12월 배정", AT, null));
+        add(Topics.ORDER_NOTICES, new AllocationWithdrawn(SALE, CUSTOMER, 61, "12월 배정", AT, null));
+        add(Topics.ORDER_NOTICES, new AllocationRequestNotGranted(SALE, CUSTOMER, 61, "12월 배정", AT, null));
 
         add(
                 Topics.ORDER_OUTCOMES,
@@ -637,7 +637,7 @@ final class Samples {
                 new ShortageChanged(
                         new CommandId(MARGAUX + "/shortage/2"), MARGAUX, 2, List.of(ORDER)));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new SaleNotice.BallotEntered(
                         SALE,
                         CUSTOMER,
@@ -651,33 +651,33 @@ final class Samples {
                         "a.b.c",
                         AT));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new SaleNotice.BallotEntryWithdrawn(SALE, CUSTOMER, 8, "12월 배정", AT));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new SaleNotice.BallotListed(
                         SALE, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
         add(Topics.ORDER_REPLIES, new WinnerTold(new CommandId(ORDER + "/told"), ORDER, AT));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new BallotLost(SALE, CUSTOMER, 0, "12월 배정", LATER, false, AT, null));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "titled",
                 new BallotLost(SALE, CUSTOMER, 0, "12월 배정", LATER, false, AT, TITLE));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new BallotWinReduced(SALE, CUSTOMER, 1, "12월 배정", false, LATER, AT, null));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "titled",
                 new BallotWinReduced(SALE, CUSTOMER, 1, "12월 배정", true, LATER, AT, TITLE));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new BallotEntryExcluded(
                         SALE, CUSTOMER, 1767323045006007L, "12월 배정", "Same card", LATER, AT));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 new BallotEntryReadmitted(SALE, CUSTOMER, 1767323045006007L, "12월 배정", AT));
         add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, SALE, 14));
         add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, SALE, 500, 120));
@@ -832,19 +832,19 @@ final class Samples {
     /// The messages that name a wine, with its title in both languages.
     private void titles() {
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "titled",
                 new SaleCancelled(SALE, CUSTOMER, 0, "12월 선착순", "Corked.", AT, TITLE));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "titled",
                 new WaitlistJoined(SALE, CUSTOMER, 61, "12월 선착순", 9, AT, TITLE));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "titled",
                 new WaitlistClosed(SALE, CUSTOMER, 61, "12월 선착순", AT, TITLE));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "titled",
                 new AllocationOffered(
                         SALE,
@@ -857,7 +857,7 @@ final class Samples {
                         AT,
                         null));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "described",
                 new AllocationOffered(
                         SALE,
@@ -870,7 +870,7 @@ final class Samples {
                         AT,
                         "A great year."));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "titled",
                 new AllocationEnding(
                         SALE,
@@ -882,11 +882,11 @@ final class Samples {
                         AT,
                         AT));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "titled",
                 new AllocationWithdrawn(SALE, CUSTOMER, 61, "12월 배정", AT, TITLE));
         add(
-                Topics.ORDER_QUEUES,
+                Topics.ORDER_NOTICES,
                 "titled",
                 new AllocationRequestNotGranted(SALE, CUSTOMER, 61, "12월 배정", AT, TITLE));
         add(

@@ -96,7 +96,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     OrderReady.class,
                                     OrderCollected.class)),
                     on(
-                            Topics.ORDER_QUEUES,
+                            Topics.ORDER_NOTICES,
                             "Places on the waitlists of sales, and on the lists of allocations.",
                             sends("order-service", "Sends the events.", SaleNotice.class),
                             receives(

@@ -204,7 +204,7 @@ class AdmissionServiceIT {
 
         var positions = new HashSet<Long>();
         for (var answer : told) {
-            if (answer instanceof AdmissionResult.Waiting waiting) {
+            if (answer instanceof AdmissionResult.Waitlisted waiting) {
                 positions.add(waiting.position());
             }
         }
@@ -225,12 +225,12 @@ class AdmissionServiceIT {
         awaitWares(pool, 5);
         var newcomer = decide(service, pool, arrival(UUID.randomUUID()));
 
-        assertThat(newcomer).isInstanceOf(AdmissionResult.Waiting.class);
+        assertThat(newcomer).isInstanceOf(AdmissionResult.Waitlisted.class);
         assertThat(service.status(pool, waiting.get(0)))
                 .isInstanceOf(AdmissionResult.Admitted.class);
         assertThat(service.status(pool, waiting.get(1)))
                 .isInstanceOf(AdmissionResult.Admitted.class);
-        assertThat(service.status(pool, waiting.get(2))).isEqualTo(waitingAt(1, true));
+        assertThat(service.status(pool, waiting.get(2))).isEqualTo(waitlistedAt(1, true));
         var served = (AdmissionResult.Admitted) service.status(pool, waiting.getFirst());
         assertThat(served.admission().number()).isEqualTo(4);
         assertThat(served.admission().fromWaitlist()).isTrue();
@@ -324,9 +324,9 @@ class AdmissionServiceIT {
         assertThat(decide(service, pool, arrival(waiting, "click", 2)))
                 .isEqualTo(new AdmissionResult.KeyReused());
         assertThat(decide(service, pool, arrival(waiting, "click", 1)))
-                .isEqualTo(waitingAt(1, true));
+                .isEqualTo(waitlistedAt(1, true));
         assertThat(decide(service, pool, arrival(waiting, "other", 2)))
-                .isEqualTo(waitingAt(1, true));
+                .isEqualTo(waitlistedAt(1, true));
     }
 
     @Test
@@ -375,7 +375,7 @@ class AdmissionServiceIT {
             assertThat(attempts.get(position))
                     .isEqualTo(
                             new AdmissionAttempt.Decided(
-                                    new AdmissionResult.Waiting(
+                                    new AdmissionResult.Waitlisted(
                                             Map.of(0, (long) position), false)));
         }
         assertThat(scripts.read(pool).entries()).isZero();
@@ -482,7 +482,7 @@ class AdmissionServiceIT {
         }
 
         assertThat(service.status(pool, gone)).isEqualTo(new AdmissionStatus.NotEntered());
-        assertThat(service.status(pool, next)).isEqualTo(waitingAt(1, true));
+        assertThat(service.status(pool, next)).isEqualTo(waitlistedAt(1, true));
         assertThat(service.status(other, gone)).isInstanceOf(AdmissionResult.Admitted.class);
         assertThat(count("left", pool)).isEqualTo(1);
         assertNoDrift(pool);
@@ -604,7 +604,7 @@ class AdmissionServiceIT {
 
         assertThat(service.leave(pool, waiting.getFirst())).isEqualTo(LeaveResult.LEFT);
 
-        assertThat(service.status(pool, waiting.getLast())).isEqualTo(waitingAt(1, true));
+        assertThat(service.status(pool, waiting.getLast())).isEqualTo(waitlistedAt(1, true));
         assertThat(count("left", pool)).isEqualTo(1);
         assertNoDrift(pool);
     }
@@ -616,14 +616,14 @@ class AdmissionServiceIT {
         var firsts = admissions(enter(pool, people(2)));
         var greedy = UUID.randomUUID();
         var modest = UUID.randomUUID();
-        assertThat(decide(service, pool, arrival(greedy, null, 2))).isEqualTo(waitingAt(1, false));
-        assertThat(decide(service, pool, arrival(modest))).isEqualTo(waitingAt(2, false));
+        assertThat(decide(service, pool, arrival(greedy, null, 2))).isEqualTo(waitlistedAt(1, false));
+        assertThat(decide(service, pool, arrival(modest))).isEqualTo(waitlistedAt(2, false));
 
         sell(firsts.get(0));
         awaitSold(pool, 1);
         assertThat(service.status(pool, greedy))
                 .as("one unit may still be released")
-                .isEqualTo(waitingAt(1, true));
+                .isEqualTo(waitlistedAt(1, true));
         sell(firsts.get(1));
 
         awaitWares(pool, 3);
@@ -668,7 +668,7 @@ class AdmissionServiceIT {
         var later = new Wave(3, terms.opensAt(), List.of());
         assertThat(enter(pool, 3, later)).isInstanceOf(AdmissionResult.Admitted.class);
         assertThat(enter(pool, 3, later)).isInstanceOf(AdmissionResult.Admitted.class);
-        assertThat(enter(pool, 1, later)).isInstanceOf(AdmissionResult.Waiting.class);
+        assertThat(enter(pool, 1, later)).isInstanceOf(AdmissionResult.Waitlisted.class);
         assertInOrderOfArrival(pool);
         assertNoDrift(pool);
     }
@@ -744,7 +744,7 @@ class AdmissionServiceIT {
             assertThat(service.status(pool, told.get(i)))
                     .isInstanceOf(AdmissionResult.Admitted.class);
         }
-        assertThat(service.status(pool, told.get(651))).isEqualTo(waitingAt(1, true));
+        assertThat(service.status(pool, told.get(651))).isEqualTo(waitlistedAt(1, true));
         assertNoDrift(pool);
     }
 
@@ -790,7 +790,7 @@ class AdmissionServiceIT {
 
         assertThat(decide(service, pool, arrival(UUID.randomUUID())))
                 .as("after the opening, but before the others ask again")
-                .isEqualTo(waitingAt(early.size() - 5 + 1, false));
+                .isEqualTo(waitlistedAt(early.size() - 5 + 1, false));
         var inOrder =
                 early.stream()
                         .sorted(
@@ -804,7 +804,7 @@ class AdmissionServiceIT {
             assertThat(told.admission().arrivedAt()).isEqualTo(opening);
             assertThat(told.admission().fromWaitlist()).isFalse();
         }
-        assertThat(decide(service, pool, arrival(inOrder.get(5)))).isEqualTo(waitingAt(1, false));
+        assertThat(decide(service, pool, arrival(inOrder.get(5)))).isEqualTo(waitlistedAt(1, false));
         assertThat(decide(service, pool, arrival(inOrder.getFirst())))
                 .isInstanceOf(AdmissionResult.AlreadyIn.class);
         awaitWares(pool, 5);
@@ -982,7 +982,7 @@ class AdmissionServiceIT {
                         });
         for (int i = 0; i < told.size(); i++) {
             if (!(told.get(i) instanceof AdmissionResult.Admitted
-                    || told.get(i) instanceof AdmissionResult.Waiting)) {
+                    || told.get(i) instanceof AdmissionResult.Waitlisted)) {
                 told.set(i, decide(service, pool, arrival(crowd.get(i))));
             }
         }
@@ -1372,8 +1372,8 @@ class AdmissionServiceIT {
                                 .hasOnlyElementsOfType(AdmissionAttempt.Decided.class));
     }
 
-    private static AdmissionResult.Waiting waitingAt(long position, boolean again) {
-        return new AdmissionResult.Waiting(Map.of(0, position), again);
+    private static AdmissionResult.Waitlisted waitlistedAt(long position, boolean again) {
+        return new AdmissionResult.Waitlisted(Map.of(0, position), again);
     }
 
     private static Arrival returning(UUID person, String ticket) {

@@ -17,7 +17,7 @@ import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionResult.Admitted;
 import com.winemall.firstcome.pool.AdmissionResult.BelowMinimum;
 import com.winemall.firstcome.pool.AdmissionResult.SoldOut;
-import com.winemall.firstcome.pool.AdmissionResult.Waiting;
+import com.winemall.firstcome.pool.AdmissionResult.Waitlisted;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.PoolState;
@@ -158,7 +158,7 @@ class ItemsIT {
         open(1, 3);
         var winner = (Admitted) enter(click(ALL, 1, 1));
         var waiter = click(ALL, 1, 0);
-        assertThat(enter(waiter)).isEqualTo(new Waiting(Map.of(0, 1L), false));
+        assertThat(enter(waiter)).isEqualTo(new Waitlisted(Map.of(0, 1L), false));
 
         pools.close(pool);
         awaitSettled(pool);
@@ -190,7 +190,7 @@ class ItemsIT {
         assertThat(enter(click(WHAT_IS_LEFT, 1, 2))).isEqualTo(new BelowMinimum(3));
         TestClock.RUNNING.advance(Duration.ofSeconds(35));
         assertThat(enter(click(ALL, 1, 0))).isEqualTo(new BelowMinimum(3));
-        assertThat(enter(click(ALL, 0, 3))).isInstanceOf(Waiting.class);
+        assertThat(enter(click(ALL, 0, 3))).isInstanceOf(Waitlisted.class);
         loseRedis();
         assertThat(enter(click(ALL, 1, 0))).isEqualTo(new BelowMinimum(3));
 
@@ -262,7 +262,7 @@ class ItemsIT {
                 .extracting(List::size)
                 .containsExactly(2, 1);
         assertThat(clicks.stream().map(it -> service.status(pool, it.person())))
-                .contains(new Waiting(Map.of(0, 1L, 1, 2L), true));
+                .contains(new Waitlisted(Map.of(0, 1L, 1, 2L), true));
         assertFree(3, 4);
     }
 

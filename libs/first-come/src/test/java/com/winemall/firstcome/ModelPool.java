@@ -116,7 +116,7 @@ final class ModelPool {
             items.stream()
                     .filter(it -> it.waits(person))
                     .forEach(it -> positions.put(it.position, it.positionOf(person)));
-            return "WAITING " + positions;
+            return "WAITLISTED " + positions;
         }
 
         private Asked asked(ModelItem item) {

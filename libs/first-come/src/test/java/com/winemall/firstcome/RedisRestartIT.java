@@ -91,7 +91,7 @@ class RedisRestartIT {
                 case AdmissionResult.Admitted in -> toldAdmitted.add(in.admission().person());
                 // Admitted by a request whose response was lost.
                 case AdmissionResult.AlreadyIn in -> toldAdmitted.add(in.admission().person());
-                default -> assertThat(answer).isInstanceOf(AdmissionResult.Waiting.class);
+                default -> assertThat(answer).isInstanceOf(AdmissionResult.Waitlisted.class);
             }
         }
         // The kill takes the admissions that were not confirmed yet. If the waitlist has begun by

@@ -273,7 +273,7 @@ class ScriptsAgainstModelIT {
                                                     : it.position()))
                             .collect(Collectors.joining(", "));
                 }
-                case "WAITING" -> "WAITING " + new TreeMap<>(reply.positions(1));
+                case "WAITLISTED" -> "WAITLISTED " + new TreeMap<>(reply.positions(1));
                 case "TOO_MANY", "BELOW_MINIMUM" -> reply.text(0) + " " + reply.number(1);
                 default -> reply.text(0);
             };

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Mails to a customer who has a backorder, or is on a waitlist or the list of an allocation.
 public sealed interface OfferMail extends MailContent {
 
-    /// About a sale or a queue. Its mail names the wine, if there is one and its title is known.
+    /// About a sale or a waitlist. Its mail names the wine, if there is one and its title is known.
     sealed interface AboutOffer extends OfferMail {
 
         /// The name of the sale, of the coupon campaign, or of the wine.
@@ -38,8 +38,8 @@ public sealed interface OfferMail extends MailContent {
             implements AboutOffer {}
 
     /// @param path the path of the page that shows the queue position
-    /// @param forCoupon true if the queue is for a coupon, false if it is for wine
-    record QueueJoined(
+    /// @param forCoupon true if the waitlist is for a coupon, false if it is for wine
+    record WaitStarted(
             String name,
             long position,
             String path,
@@ -47,10 +47,10 @@ public sealed interface OfferMail extends MailContent {
             @Nullable LocalizedText wine)
             implements AboutOffer {}
 
-    /// The queue has ended without wine or a coupon for the customer.
+    /// The waitlist has ended without wine or a coupon for the customer.
     ///
-    /// @param forCoupon true if the queue was for a coupon, false if it was for wine
-    record QueueClosed(String name, boolean forCoupon, @Nullable LocalizedText wine)
+    /// @param forCoupon true if the waitlist was for a coupon, false if it was for wine
+    record WaitlistClosed(String name, boolean forCoupon, @Nullable LocalizedText wine)
             implements AboutOffer {}
 
     /// A customer on a campaign's waitlist got a coupon.

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface OrderMail extends MailContent.AboutOrder {
 
     /// @param paymentDueAt the last moment to pay
-    /// @param queued whether the order had to wait for stock
+    /// @param reservedAfterWait whether the order had to wait for stock
     /// @param timeToPay the time that was left when the mail was written; absent if the customer
     ///   has just ordered
     /// @param won true if the order was won in a ballot, and otherwise absent
@@ -32,7 +32,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             Amount discount,
             Amount total,
             Instant paymentDueAt,
-            boolean queued,
+            boolean reservedAfterWait,
             @Nullable Duration timeToPay,
             @Nullable Boolean won)
             implements OrderMail {
@@ -43,14 +43,14 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
 
         @Override
         public MailKind kind() {
-            return queued ? MailKind.RESERVATION_SERVED : MailKind.PAYMENT_REQUEST;
+            return reservedAfterWait ? MailKind.RESERVED_AFTER_WAIT : MailKind.PAYMENT_REQUEST;
         }
 
         /// Adds the time that is left to pay if the customer may be away, because the order was
         /// backordered or the payment window is long.
         public PaymentRequest writtenAt(Instant now) {
             var left = Duration.between(now, paymentDueAt);
-            return left.isPositive() && (queued || QuietHours.isLong(left))
+            return left.isPositive() && (reservedAfterWait || QuietHours.isLong(left))
                     ? new PaymentRequest(
                             orderId,
                             lines,
@@ -59,7 +59,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
                             discount,
                             total,
                             paymentDueAt,
-                            queued,
+                            reservedAfterWait,
                             left,
                             won)
                     : this;

@@ -73,7 +73,7 @@ class MailAudit {
                 where cause > :after::text
                   and (:all or cause = any(:ids::text[]))
                   and length(cause) <= length(:after::text)
-                  and kind in ('PAYMENT_REQUEST', 'RESERVATION_SERVED', 'OUT_OF_STOCK', 'REPLACEMENT_CANCELED',
+                  and kind in ('PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT', 'OUT_OF_STOCK', 'REPLACEMENT_CANCELED',
                                'ORDER_CANCELED', 'ORDER_TIMED_OUT', 'ORDER_PAID', 'ORDER_REFUNDED',
                                'ORDER_SHIPPED')
                 group by cause

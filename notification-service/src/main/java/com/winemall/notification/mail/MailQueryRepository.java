@@ -106,7 +106,7 @@ public class MailQueryRepository {
                         """
                         select customer_id from mail
                         where cause = :id::text and customer_id is not null
-                          and kind in ('PAYMENT_REQUEST', 'RESERVATION_SERVED', 'QUEUE_JOINED', 'ORDER_PAID')
+                          and kind in ('PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT', 'WAIT_STARTED', 'ORDER_PAID')
                         limit 1
                         """)
                 .param("id", order.value())
@@ -196,7 +196,7 @@ public class MailQueryRepository {
     /// Returns the payment deadlines of these orders, as the mails to their customers stated them.
     public Map<OrderId, Instant> paymentDeadlines(Set<OrderId> orders) {
         return deadlines(
-                orders, "paymentDueAt", MailKind.PAYMENT_REQUEST, MailKind.RESERVATION_SERVED);
+                orders, "paymentDueAt", MailKind.PAYMENT_REQUEST, MailKind.RESERVED_AFTER_WAIT);
     }
 
     /// Returns the pick-up deadlines of these orders, as the mails to their customers stated them.

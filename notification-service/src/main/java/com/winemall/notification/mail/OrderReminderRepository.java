@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class OrderReminderRepository implements RetentionPolicyProvider {
 
     /// The kinds that say "Please complete your payment", as an SQL list.
-    private static final String REQUESTS_TO_PAY = "'PAYMENT_REQUEST', 'RESERVATION_SERVED'";
+    private static final String REQUESTS_TO_PAY = "'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT'";
 
     /// By then no message about a settled cause is still on its way.
     private static final Duration SETTLED_KEPT_FOR = Duration.ofDays(1);
@@ -153,7 +153,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 "paymentDueAt",
                 List.of(
                         MailKind.PAYMENT_REQUEST,
-                        MailKind.RESERVATION_SERVED,
+                        MailKind.RESERVED_AFTER_WAIT,
                         MailKind.PAYMENT_REMINDER,
                         MailKind.OFFLINE_PAYMENT_REMINDER),
                 deadlines);

@@ -22,7 +22,7 @@ public final class OutdatedMails {
 
     /// The kinds that wait while a mail that they outdate is being sent, as an SQL list.
     public static final String WAITING_KINDS =
-            "'SALE_CANCELLED', 'QUEUE_CLOSED', 'ORDER_COLLECTED', " + HOW_TO_PAY;
+            "'SALE_CANCELLED', 'WAITLIST_CLOSED', 'ORDER_COLLECTED', " + HOW_TO_PAY;
 
     /// A request to pay is outdated by a newer one, and by the payment or the end of its order. The
     /// versions of two services need no comparison, because the saga reports only the first request
@@ -30,7 +30,7 @@ public final class OutdatedMails {
     /// confirmation of its mistaken payment.
     private static final String OUTDATES_REQUEST_TO_PAY =
             """
-            (earlier.kind in (%s, 'PAYMENT_REQUEST', 'RESERVATION_SERVED', 'PAYMENT_REMINDER',
+            (earlier.kind in (%s, 'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT', 'PAYMENT_REMINDER',
                               'OFFLINE_PAYMENT_REMINDER')
              or earlier.kind = 'MONEY_RECORDED' and earlier.facts ->> 'missing' is not null
              or earlier.kind = 'ORDER_PAID' and later.kind = 'PAYMENT_INSTRUCTIONS')
@@ -50,12 +50,12 @@ public final class OutdatedMails {
             later.customer_id = earlier.customer_id
             and split_part(later.cause, '/', 1) = split_part(earlier.cause, '/', 1)
             and case when later.kind = 'SALE_CANCELLED'
-                         then earlier.kind in ('QUEUE_JOINED', 'QUEUE_CLOSED', 'ALLOCATION_OFFERED',
+                         then earlier.kind in ('WAIT_STARTED', 'WAITLIST_CLOSED', 'ALLOCATION_OFFERED',
                                                'ALLOCATION_REMINDER', 'ALLOCATION_REQUEST_NOT_GRANTED',
                                                'BALLOT_LOST', 'BALLOT_ENTERED', 'BALLOT_LISTED')
                               and later.facts ->> 'othersStay' is distinct from 'true'
-                     when later.kind = 'QUEUE_CLOSED'
-                         then earlier.kind = 'QUEUE_JOINED'
+                     when later.kind = 'WAITLIST_CLOSED'
+                         then earlier.kind = 'WAIT_STARTED'
                               and (later.cause = earlier.cause
                                    or later.facts ->> 'forCoupon' = 'true')
                      when later.kind = 'ORDER_COLLECTED' then earlier.kind in (%s)

@@ -152,7 +152,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
 
     /// Waitlists and ballots serve customers who are away, and so may a sale with a long window.
     private boolean isAtCheckout(OrderCompleted order) {
-        return !order.servedFromQueue()
+        return !order.reservedAfterWait()
                 && order.won() == null
                 && (order.saleId() == null || !hasLongWindow(order));
     }

@@ -25,7 +25,7 @@ final class OutcomeMailFactory {
                     completed.total() == 0 ? null : paymentRequest(completed);
             case OrderOutcome.OrderCanceled canceled -> ended(canceled, missed);
             case OrderOutcome.OrderBackordered waiting ->
-                    new OfferMail.QueueJoined(
+                    new OfferMail.WaitStarted(
                             waiting.title().en(),
                             waiting.position(),
                             "/orders/" + waiting.orderId(),
@@ -48,7 +48,7 @@ final class OutcomeMailFactory {
                 new Amount(completed.discount()),
                 new Amount(completed.total()),
                 completed.paymentDueAt(),
-                completed.servedFromQueue(),
+                completed.reservedAfterWait(),
                 null,
                 completed.won());
     }

@@ -162,7 +162,7 @@ public class ReminderJob {
                         .map(it ->
                                 new Mail(
                                         mails.newId(),
-                                        release.id() + "/queue/0",
+                                        release.id() + "/notice/0",
                                         null,
                                         new Addressee.Customer(it.id()),
                                         cancellation))

@@ -67,7 +67,7 @@ class MailClaimRepository implements RetentionPolicyProvider {
                    c.unconfirmed,
                    case when c.has_left then 'RECIPIENT_LEFT'
                         when m.expires_at <= :now or %3$s then 'WITHDRAWN'
-                        when (m.cause like '%%/queue/%%' or m.kind in (%4$s)
+                        when (m.cause like '%%/notice/%%' or m.kind in (%4$s)
                               or m.kind = 'PAYMENT_REQUEST' and not m.awaited)
                              and exists (select 1
                                          from mail earlier, mail later

@@ -46,10 +46,10 @@ class CouponMailListener extends MailListener<CouponEvent> {
             case CouponEvent.CouponWaitlisted it when it.campaignName() != null ->
                     aboutWaitlist(
                             it,
-                            new OfferMail.QueueJoined(
+                            new OfferMail.WaitStarted(
                                     it.campaignName(), it.position(), "/coupons", true, null));
             case CouponEvent.CouponWaitlistLeft it when it.closed() ->
-                    aboutWaitlist(it, new OfferMail.QueueClosed(it.campaignName(), true, null));
+                    aboutWaitlist(it, new OfferMail.WaitlistClosed(it.campaignName(), true, null));
             case CouponEvent.CouponAssigned _,
                     CouponEvent.CouponWaitlisted _,
                     CouponEvent.CouponWaitlistLeft _ ->
@@ -61,7 +61,7 @@ class CouponMailListener extends MailListener<CouponEvent> {
         return Stream.of(
                 new Mail(
                         mails.newId(),
-                        event.campaignId() + "/queue/" + event.version(),
+                        event.campaignId() + "/notice/" + event.version(),
                         null,
                         new Addressee.Customer(event.customerId()),
                         content));

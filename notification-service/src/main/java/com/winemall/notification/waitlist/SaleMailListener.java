@@ -27,7 +27,7 @@ class SaleMailListener extends MailListener<SaleNotice> {
     private final MailRepository mails;
 
     SaleMailListener(MailRepository mails, MailRetention retention) {
-        super(Topics.ORDER_QUEUES, "queues", retention);
+        super(Topics.ORDER_NOTICES, "sales", retention);
         this.mails = mails;
     }
 
@@ -60,7 +60,7 @@ class SaleMailListener extends MailListener<SaleNotice> {
     private Mail mail(SaleNotice notice) {
         return new Mail(
                 mails.newId(),
-                notice.saleId() + "/queue/" + notice.ticket(),
+                notice.saleId() + "/notice/" + notice.ticket(),
                 null,
                 new Addressee.Customer(notice.customerId()),
                 switch (notice) {
@@ -68,14 +68,14 @@ class SaleMailListener extends MailListener<SaleNotice> {
                             new OfferMail.SaleCancelled(
                                     it.saleName(), it.message(), it.wine(), it.ticket() > 0);
                     case SaleNotice.WaitlistJoined it ->
-                            new OfferMail.QueueJoined(
+                            new OfferMail.WaitStarted(
                                     it.saleName(),
                                     it.position(),
                                     "/sales/" + it.saleId(),
                                     false,
                                     it.wine());
                     case SaleNotice.WaitlistClosed it ->
-                            new OfferMail.QueueClosed(it.saleName(), false, it.wine());
+                            new OfferMail.WaitlistClosed(it.saleName(), false, it.wine());
                     case SaleNotice.AllocationOffered it ->
                             new OfferMail.AllocationOffered(
                                     it.saleName(),

@@ -290,7 +290,7 @@ class OrderMailFactoryTest {
 
         assertThat(OutcomeMailFactory.contentOf(waiting, null))
                 .isEqualTo(
-                        new OfferMail.QueueJoined(
+                        new OfferMail.WaitStarted(
                                 "Barolo",
                                 7,
                                 "/orders/" + order,

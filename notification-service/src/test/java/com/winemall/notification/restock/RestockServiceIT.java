@@ -730,7 +730,7 @@ class RestockServiceIT {
 
         OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(1), true));
 
-        awaitMails(jane, "RESERVATION_SERVED", 1);
+        awaitMails(jane, "RESERVED_AFTER_WAIT", 1);
         assertThat(SES.mailsTo(address(jane)).getFirst().subject()).contains("is now available");
     }
 
@@ -840,7 +840,7 @@ class RestockServiceIT {
         await().until(() -> mails(jane, "PAYMENT_REMINDER") == 2);
     }
 
-    // Reminders, for customers who were served from a queue.
+    // Reminders, for customers who were served after a wait.
 
     @Test
     void a_customer_who_has_not_paid_is_reminded_a_minute_before_the_deadline() {
@@ -849,7 +849,7 @@ class RestockServiceIT {
         var dueAt = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
 
         OUTCOMES.send(completed(order, dueAt, true));
-        awaitMails(jane, "RESERVATION_SERVED", 1);
+        awaitMails(jane, "RESERVED_AFTER_WAIT", 1);
 
         assertThat(statusOf(jane, "PAYMENT_REMINDER")).isEqualTo("PENDING");
         assertThat(
@@ -909,7 +909,7 @@ class RestockServiceIT {
             OUTCOMES.send(completed(order, dueAt, true));
         }
         await().until(() -> mails(jane, "PAYMENT_REMINDER") == 4);
-        awaitMails(jane, "RESERVATION_SERVED", 4);
+        awaitMails(jane, "RESERVED_AFTER_WAIT", 4);
 
         ORDERS.send(
                 new OrderPaid(paid, 5, jane, 2, 170_000, TestClock.now(), purchase(2, 170_000)));
@@ -955,7 +955,7 @@ class RestockServiceIT {
                         count(
                                 "select count(*) from mail where customer_id = :id and kind = :kind and status = 'WITHDRAWN'",
                                 jane.value(),
-                                "RESERVATION_SERVED"))
+                                "RESERVED_AFTER_WAIT"))
                 .isEqualTo(2);
     }
 
@@ -965,7 +965,7 @@ class RestockServiceIT {
 
         OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(119), true));
 
-        awaitMails(jane, "RESERVATION_SERVED", 1);
+        awaitMails(jane, "RESERVED_AFTER_WAIT", 1);
         assertThat(mails(jane, "PAYMENT_REMINDER")).isZero();
     }
 

@@ -40,12 +40,12 @@ class OutdatedMailsIT {
             TestSender.claims(database, TestSettings.with(Map.of("per-second", "1000")));
     private final CustomerId customer = database.customer("en");
 
-    private final Mail joined = joined("noon/queue/7", customer);
+    private final Mail joined = joined("noon/notice/7", customer);
     private final Mail closed =
-            mail("noon/queue/7", customer, new OfferMail.QueueClosed("Noon", false, null));
+            mail("noon/notice/7", customer, new OfferMail.WaitlistClosed("Noon", false, null));
     private final Mail cancellation =
             mail(
-                    "noon/queue/0",
+                    "noon/notice/0",
                     customer,
                     new OfferMail.SaleCancelled("Noon", "Corked.", null, false));
     private final Mail ready = ready(SomeMails.ORDER);
@@ -82,7 +82,7 @@ class OutdatedMailsIT {
                         null,
                         SomeMails.DUE,
                         null);
-        database.write(List.of(joined, closed, mail("noon/queue/8", customer, offer)));
+        database.write(List.of(joined, closed, mail("noon/notice/8", customer, offer)));
         database.write(List.of(cancellation));
 
         assertThat(claim()).extracting(ClaimedMail::id).containsExactly(cancellation.id());
@@ -145,16 +145,16 @@ class OutdatedMailsIT {
 
     @Test
     void the_end_of_a_campaign_outdates_the_place_on_its_waitlist() {
-        var end = mail("spring/queue/9", customer, new OfferMail.QueueClosed("Spring", true, null));
+        var end = mail("spring/notice/9", customer, new OfferMail.WaitlistClosed("Spring", true, null));
 
-        database.write(List.of(joined("spring/queue/8", customer), end));
+        database.write(List.of(joined("spring/notice/8", customer), end));
 
         assertThat(claim()).extracting(ClaimedMail::id).containsExactly(end.id());
     }
 
     @Test
     void a_new_place_of_a_customer_who_was_passed_over_is_sent() {
-        var again = joined("noon/queue/8", customer);
+        var again = joined("noon/notice/8", customer);
 
         database.write(List.of(closed, again));
 
@@ -165,8 +165,8 @@ class OutdatedMailsIT {
 
     @Test
     void a_cancellation_leaves_the_mails_of_other_sales_and_other_customers() {
-        var otherSale = joined("evening/queue/7", customer);
-        var otherCustomer = joined("noon/queue/8", database.customer("en"));
+        var otherSale = joined("evening/notice/7", customer);
+        var otherCustomer = joined("noon/notice/8", database.customer("en"));
 
         database.write(List.of(cancellation, otherSale, otherCustomer));
 
@@ -269,7 +269,7 @@ class OutdatedMailsIT {
     }
 
     private Mail joined(String cause, CustomerId to) {
-        return mail(cause, to, new OfferMail.QueueJoined("Noon", 5, "/sales/noon", false, null));
+        return mail(cause, to, new OfferMail.WaitStarted("Noon", 5, "/sales/noon", false, null));
     }
 
     private Mail mail(String cause, CustomerId to, MailContent content) {

@@ -359,10 +359,10 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void customers_in_a_queue_hear_of_their_place_and_of_its_end() {
-        var wine = new OfferMail.QueueJoined("Noon <Sale>", 12, "/sales/1", false, null);
-        var coupon = new OfferMail.QueueJoined("Spring", 3, "/coupons", true, null);
-        var closed = new OfferMail.QueueClosed("Noon", false, null);
+    void customers_on_a_waitlist_hear_of_their_position_and_of_its_end() {
+        var wine = new OfferMail.WaitStarted("Noon <Sale>", 12, "/sales/1", false, null);
+        var coupon = new OfferMail.WaitStarted("Spring", 3, "/coupons", true, null);
+        var closed = new OfferMail.WaitlistClosed("Noon", false, null);
 
         assertThat(WRITER.write(claimed(wine, JANE)).text())
                 .contains(
@@ -378,7 +378,7 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void a_customer_whose_coupon_ran_out_in_the_queue_is_told_the_full_price() {
+    void a_customer_whose_coupon_ran_out_during_the_backorder_is_told_the_full_price() {
         var served =
                 new PaymentRequest(
                         ORDER,
@@ -961,7 +961,7 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void a_coupon_from_the_queue_in_both_languages() {
+    void a_coupon_from_the_waitlist_in_both_languages() {
         var facts =
                 new OfferMail.CouponArrived("봄 <와인>", new CouponCode("01AB-34CD-56EF-78GH"), DUE);
 
@@ -1070,7 +1070,7 @@ class MustacheEmailWriterTest {
                                 null,
                                 Instant.EPOCH,
                                 null),
-                        new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
+                        new OfferMail.WaitStarted(title.en(), 7, "/orders/" + ORDER, false, title),
                         new OfferMail.SaleCancelled("Spring", "Corked.", title, false));
         boolean isKorean = language.equals(Language.KOREAN);
 

@@ -51,7 +51,7 @@ sealed interface Fact {
                 return Set.of("ORDER_PAID", "ORDER_SHIPPED", "ORDER_REFUNDED");
             }
             return status.equals("NOTPAYED")
-                    ? Set.of("PAYMENT_REQUEST", "RESERVATION_SERVED")
+                    ? Set.of("PAYMENT_REQUEST", "RESERVED_AFTER_WAIT")
                     : Set.of();
         }
     }

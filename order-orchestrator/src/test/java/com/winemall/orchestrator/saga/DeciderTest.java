@@ -301,7 +301,7 @@ class DeciderTest {
                 reply(waiting, served(order, now.plus(TIMES.holdFor(order.unattendedPaymentWindow()))));
 
         var completed = outcome(decision, OrderCompleted.class);
-        assertThat(completed.servedFromQueue()).isTrue();
+        assertThat(completed.reservedAfterWait()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.unattendedPaymentWindow()));
     }
 
@@ -315,7 +315,7 @@ class DeciderTest {
                         reserved(order, now.plus(TIMES.holdFor(order.unattendedPaymentWindow()))));
 
         var completed = outcome(decision, OrderCompleted.class);
-        assertThat(completed.servedFromQueue()).isTrue();
+        assertThat(completed.reservedAfterWait()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(now.plus(order.unattendedPaymentWindow()));
     }
 

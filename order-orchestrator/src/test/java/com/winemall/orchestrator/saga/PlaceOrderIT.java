@@ -274,7 +274,7 @@ class PlaceOrderIT {
                                 LocalizedText.of("Almaviva"),
                                 1,
                                 order.waitUntil()));
-        assertThat(completed.servedFromQueue()).isTrue();
+        assertThat(completed.reservedAfterWait()).isTrue();
         assertThat(completed.paymentDueAt()).isEqualTo(clock.instant().plus(UNATTENDED_PAYMENT_WINDOW));
     }
 

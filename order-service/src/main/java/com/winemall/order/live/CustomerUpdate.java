@@ -41,7 +41,7 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
                 ? List.of(
                         frame,
                         new Frame(
-                                Kind.QUEUE,
+                                Kind.POSITION,
                                 frame.id(),
                                 frame.status(),
                                 null,

@@ -40,8 +40,8 @@ public record Frame(
         @JsonProperty("order")
         ORDER,
         /// The position of a backorder, or one on the waitlist of a campaign or a release.
-        @JsonProperty("queue")
-        QUEUE,
+        @JsonProperty("position")
+        POSITION,
         @JsonProperty("coupon")
         COUPON
     }

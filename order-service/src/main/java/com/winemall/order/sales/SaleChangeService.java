@@ -331,6 +331,6 @@ public class SaleChangeService {
                                 notice.customerId(),
                                 notice.ticket(),
                                 Topic.nameOf(notice.getClass()));
-        return Outgoing.to(Topics.ORDER_QUEUES, id, notice);
+        return Outgoing.to(Topics.ORDER_NOTICES, id, notice);
     }
 }

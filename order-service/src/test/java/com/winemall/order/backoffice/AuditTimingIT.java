@@ -33,7 +33,7 @@ class AuditTimingIT {
         jdbc.sql(
                         """
                         insert into sale (id, offer_id, name, product_id, quantity, starts_at, opens_at, ends_at,
-                                          per_customer, waiting_line, status, created_at, requests, tiers)
+                                          per_customer, has_waitlist, status, created_at, requests, tiers)
                         select id, id, 'Soon', gen_random_uuid(), 1, start, start,
                                start + interval '1 day', 1, false, 'SCHEDULED', :now, 0, :tiers::jsonb
                         from (select gen_random_uuid(), :now + :seconds * interval '1 second') as plan (id, start)

@@ -126,7 +126,7 @@ class LiveIT {
 
         coupons.send(new CouponWaitlisted(campaign, other.id(), 1, 1, null, TestClock.now()));
 
-        feed.awaitFrame("queue", campaign, "WAITING");
+        feed.awaitFrame("position", campaign, "WAITLISTED");
         assertThat(feed.statuses("order", order)).isEmpty();
     }
 
@@ -138,7 +138,7 @@ class LiveIT {
         var order = shop.placed();
 
         shop.saga.backorder(order, 7);
-        var place = page.awaitFrame("queue", order, "BACKORDERED");
+        var place = page.awaitFrame("position", order, "BACKORDERED");
         shop.accept(order);
         var payable = page.awaitFrame("order", order, "NOTPAYED");
         assertThat(payable.get("order"))
@@ -206,7 +206,7 @@ class LiveIT {
         var at = TestClock.now();
 
         coupons.send(new CouponWaitlisted(campaign, customer, 1, 12, null, at));
-        var waiting = page.awaitFrame("queue", campaign, "WAITING");
+        var waiting = page.awaitFrame("position", campaign, "WAITLISTED");
         coupons.send(assigned(campaign, at));
         var assigned = page.awaitFrame("coupon", campaign, "ASSIGNED");
         // An outdated message that arrives late.

@@ -74,7 +74,7 @@ class AllocationIT {
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
+    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_NOTICES);
     private final Warehouse warehouse;
     private final Client admin;
     private final User kim;
@@ -541,7 +541,7 @@ class AllocationIT {
         assertThat(merchant.change(id, "{\"quantity\":7}").text("quantity")).isEqualTo("7");
         assertThat(merchant.change(id, "{\"quantity\":8}").text("quantity")).isEqualTo("8");
         assertThat(merchant.change(id, "{\"price\":1}").code()).isEqualTo("WRONG_STATUS");
-        merchant.change(id, "{\"waitingLine\":true}").expect(400);
+        merchant.change(id, "{\"hasWaitlist\":true}").expect(400);
         merchant.endAt(id, TestClock.now().plusSeconds(60)).expect(409);
         merchant.endAt(id, TestClock.now().plus(Duration.ofDays(9))).expect(200);
         list(kim, 8).expect(200);

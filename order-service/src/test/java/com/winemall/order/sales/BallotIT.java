@@ -51,7 +51,7 @@ class BallotIT {
     private final BallotRepository ballots;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
+    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_NOTICES);
 
     BallotIT(
             @LocalServerPort int port,
@@ -117,7 +117,7 @@ class BallotIT {
                                 Collectors.groupingBy(
                                         it -> it.get(path + "/entries/me").text("outcome")));
         assertThat(byOutcome.get("ADMITTED")).hasSize(2);
-        var loser = byOutcome.get("WAITING").getFirst();
+        var loser = byOutcome.get("WAITLISTED").getFirst();
         var result = shop.visitor.get(path + "/admissions").expect(200).content();
         assertThat(result)
                 .hasLineCount(3)

@@ -159,7 +159,7 @@ class CallersIT {
         var park = users.add("Park", true);
         var choi = users.add("Choi", true);
         List.of(kim, lee, park, choi).forEach(customer -> enter(release, customer));
-        assertThat(attempt(choi, release)).isEqualTo("WAITING 3");
+        assertThat(attempt(choi, release)).isEqualTo("WAITLISTED 3");
 
         shop.as(lee.id()).delete("/api/sales/" + release + "/entries/me");
         merchant.command(release, "close");

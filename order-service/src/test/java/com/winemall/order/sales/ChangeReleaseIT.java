@@ -55,7 +55,7 @@ class ChangeReleaseIT {
                         sale,
                         """
                         {"name":"Later","productId":"%s","quantity":20,"price":null,
-                         "startsAt":"%s","endsAt":"%s","perCustomer":2,"waitingLine":true,
+                         "startsAt":"%s","endsAt":"%s","perCustomer":2,"hasWaitlist":true,
                          "arrivalsPerSecond":null}
                         """
                                 .formatted(otherWine, start, start.plusSeconds(60)));
@@ -66,7 +66,7 @@ class ChangeReleaseIT {
         assertThat(changed.text("startsAt")).isEqualTo(start.toString());
         assertThat(changed.text("endsAt")).isEqualTo(start.plusSeconds(60).toString());
         assertThat(changed.number("perCustomer")).isEqualTo(2);
-        assertThat(changed.at("waitingLine").asBoolean()).isTrue();
+        assertThat(changed.at("hasWaitlist").asBoolean()).isTrue();
         assertThat(changed.has("arrivalsPerSecond")).isFalse();
         var opened = merchant.command(sale, "open");
         assertThat(opened.text("status")).isEqualTo("OPEN");

@@ -268,9 +268,9 @@ class ReleaseSaleIT {
         assertThat(placed.saleId()).isEqualTo(sale);
         assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.BACKORDER);
         assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
-        page.awaitFrame("queue", sale, "ADMITTED");
+        page.awaitFrame("position", sale, "ADMITTED");
         page.close();
-        var position = behind.awaitFrame("queue", sale, "WAITING").get("position");
+        var position = behind.awaitFrame("position", sale, "WAITLISTED").get("position");
         assertThat(position.asInt()).isEqualTo(1);
         behind.close();
         var mine = me(sale, second);
@@ -279,7 +279,7 @@ class ReleaseSaleIT {
         assertThat(mine.orderId()).isEqualTo(placed.orderId());
         assertThat(me(sale, third).number("position")).isEqualTo(1);
         assertThat(me(sale, first).code()).isEqualTo("ENTRY_NOT_FOUND");
-        awaitHistory(sale, second, "WAITING");
+        awaitHistory(sale, second, "WAITLISTED");
         awaitHistory(sale, second, "ADMITTED");
         saga.cancel(placed.orderId(), CancelReason.CUSTOMER_REQUEST);
         awaitAdmission(sale, third);
@@ -349,13 +349,13 @@ class ReleaseSaleIT {
         var left = leave(sale, second);
 
         left.expect(204);
-        otherTab.awaitFrame("queue", sale, "LEFT");
+        otherTab.awaitFrame("position", sale, "LEFT");
         otherTab.close();
         assertThat(me(sale, second).code()).isEqualTo("ENTRY_NOT_FOUND");
         assertThat(me(sale, third).number("position")).isEqualTo(1);
         assertThat(merchant.view(sale).number("waiting")).isEqualTo(1);
         for (var guest : List.of(second, admitted, newGuest())) {
-            leave(sale, guest).assertProblem(404, "NOT_IN_QUEUE");
+            leave(sale, guest).assertProblem(404, "NOT_WAITING");
         }
         assertThat(leave(new SaleId(UUID.randomUUID()), second).code())
                 .isEqualTo("SALE_NOT_FOUND");
@@ -841,7 +841,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_closed_sale_keeps_its_units_until_no_order_needs_them() {
-        var queues = open(Topics.ORDER_QUEUES);
+        var notices = open(Topics.ORDER_NOTICES);
         var sale = merchant.opened(plan().quantity(2).withWaitlist());
         var guest = newGuest();
         var late = newGuest();
@@ -860,10 +860,10 @@ class ReleaseSaleIT {
                 .isEqualTo(entry.text("orderId"));
         merchant.awaitStored(sale, "SETTLED");
         assertThat(me(sale, late).code()).isEqualTo("ENTRY_NOT_FOUND");
-        var joined = (WaitlistJoined) queues.await(it -> it.customerId().equals(late.id()));
+        var joined = (WaitlistJoined) notices.await(it -> it.customerId().equals(late.id()));
         assertThat(joined.position()).isEqualTo(1);
         var unserved =
-                queues.await(
+                notices.await(
                         it -> it instanceof WaitlistClosed && it.customerId().equals(late.id()));
         assertThat(unserved.saleName()).isEqualTo("Noon");
         assertThat(unserved.ticket()).isEqualTo(joined.ticket());
@@ -884,7 +884,7 @@ class ReleaseSaleIT {
 
     @Test
     void cancelling_a_sale_cancels_and_refunds_its_orders_and_tells_each_customer_once() {
-        var queues = open(Topics.ORDER_QUEUES);
+        var notices = open(Topics.ORDER_NOTICES);
         var sale = merchant.opened(plan().quantity(4).withWaitlist());
         var guests = Stream.generate(this::newGuest).limit(5).toList();
         var entries = guests.stream().map(guest -> enter(sale, guest)).toList();
@@ -920,13 +920,13 @@ class ReleaseSaleIT {
                         .until(() -> admin.get(path), it -> it.at("/finished").asBoolean());
         assertThat(done.number("cancelled")).isEqualTo(4);
         assertThat(done.number("told")).isEqualTo(5);
-        queues.await(
+        notices.await(
                 5,
                 it ->
                         it instanceof SaleCancelled off
                                 && off.saleId().equals(sale)
                                 && off.message().equals("Corked."));
-        assertThat(queues.messages())
+        assertThat(notices.messages())
                 .noneMatch(it -> it instanceof WaitlistClosed && it.saleId().equals(sale));
         merchant.awaitStored(sale, "CLOSED");
         var request = requests(sale).text("/content/0/id");
@@ -1021,7 +1021,7 @@ class ReleaseSaleIT {
         assertThat(me(sale, guests.get(1)).number("number")).isEqualTo(2);
         assertThat(me(sale, guests.get(2)).number("number")).isEqualTo(3);
         assertThat(enter(sale, newGuest()).number("number")).isEqualTo(4);
-        assertThat(enter(sale, newGuest()).text("outcome")).isEqualTo("WAITING");
+        assertThat(enter(sale, newGuest()).text("outcome")).isEqualTo("WAITLISTED");
         assertUnits(sale, 4, 0, 4, 0, 0);
     }
 
@@ -1201,7 +1201,7 @@ class ReleaseSaleIT {
         assertThat(enter(sale, newGuest()).code()).isEqualTo("SALE_NOT_OPEN");
         saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
         await().until(() -> merchant.view(sale).number("remaining") == 1);
-        assertThat(me(sale, waiting).text("outcome")).isEqualTo("WAITING");
+        assertThat(me(sale, waiting).text("outcome")).isEqualTo("WAITLISTED");
         var resumed = merchant.command(sale, "resume");
         resumed.expect(200);
         awaitAdmission(sale, waiting);
@@ -1280,7 +1280,7 @@ class ReleaseSaleIT {
                         "{'endsAt':'2020-01-01T00:00:00Z'}",
                         "{'perCustomer':0}",
                         "{'perCustomer':1000}",
-                        "{'waitingLine':'perhaps'}",
+                        "{'hasWaitlist':'perhaps'}",
                         "{'arrivalsPerSecond':-1}",
                         "{'safeguards':{'lotteryWindow':'PT0S'}}",
                         "{'safeguards':{'lotteryWindow':'PT11M'}}",
@@ -1495,7 +1495,7 @@ class ReleaseSaleIT {
 
         winner.post(order, "cancellation", Shop.linesOf(new OrderLine(wine, 2)));
         var reduced = saga.await(order, OrderReduced.class);
-        assertThat(me(sale, next).text("outcome")).isEqualTo("WAITING");
+        assertThat(me(sale, next).text("outcome")).isEqualTo("WAITLISTED");
         saga.settleStock(reduced);
         saga.settleStock(reduced);
 

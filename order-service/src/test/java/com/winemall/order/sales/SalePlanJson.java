@@ -99,7 +99,7 @@ final class SalePlanJson {
     }
 
     SalePlanJson withWaitlist() {
-        body.put("waitingLine", true);
+        body.put("hasWaitlist", true);
         return this;
     }
 

@@ -44,7 +44,7 @@ class StaffInSalesIT {
 
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
+    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_NOTICES);
 
     StaffInSalesIT(@LocalServerPort int port, JdbcClient jdbc) {
         shop = new Shop(port);

@@ -860,7 +860,7 @@ class ConsoleIT extends ConsoleTest {
 
     @Test
     void a_release_is_cancelled_with_the_merchants_words() {
-        var release = merchant.openSale(merchant.addWine(1), 1, Map.of("waitingLine", true));
+        var release = merchant.openSale(merchant.addWine(1), 1, Map.of("hasWaitlist", true));
         var customers = shop.newShoppers(2);
         customers.getFirst().orderOf(customers.getFirst().enter(release)).pay();
         customers.getLast().enter(release).expect(202);

@@ -55,7 +55,7 @@ class ConsoleOffersIT extends ConsoleTest {
                         Stream.of(
                                         "/kind",
                                         "/minimumBottles",
-                                        "/waitingLine",
+                                        "/hasWaitlist",
                                         "/ballot/drawAt",
                                         "/ballot/winsMax")
                                 .map(it -> ballot.at(it).asString()))

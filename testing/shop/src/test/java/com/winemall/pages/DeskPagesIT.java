@@ -149,7 +149,7 @@ class DeskPagesIT extends ConsoleTest {
                 new MissedSales(
                         merchant.planSale(wine, 1, start, Map.of()),
                         merchant.planSale(wine, 1, start, Map.of()),
-                        merchant.planSale(wine, 1, start, Map.of("waitingLine", true)),
+                        merchant.planSale(wine, 1, start, Map.of("hasWaitlist", true)),
                         merchant.planSale(wine, 1, start, Map.of("kind", "ALLOCATION")),
                         merchant.planSale(wine, 1, start.plusSeconds(1), Map.of()));
         var list = List.of(Map.of("email", customer.login().email(), "quantity", 1));

@@ -143,7 +143,7 @@ class NewMallIT extends ShoppingTest {
                 .map(NewMallIT::saleOf)
                 .findFirst()
                 .orElseGet(
-                        () -> merchant.openSale(wine, SAMPLE_BOTTLES, Map.of("waitingLine", true)));
+                        () -> merchant.openSale(wine, SAMPLE_BOTTLES, Map.of("hasWaitlist", true)));
     }
 
     private static boolean isOpenFor(Wine wine, JsonNode release) {

@@ -251,7 +251,7 @@ class PicturesIT extends ConsoleTest {
     @Test
     @Order(9)
     void open_release() {
-        var terms = Map.of("name", "Viña Almaviva 2020", "waitingLine", true);
+        var terms = Map.of("name", "Viña Almaviva 2020", "hasWaitlist", true);
         var release = merchant.openSale(sample("Almaviva"), 48, terms);
         var orders =
                 shop.newShoppers(17).stream().map(it -> it.orderOf(it.enter(release))).toList();

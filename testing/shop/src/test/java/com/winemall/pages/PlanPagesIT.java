@@ -33,7 +33,7 @@ class PlanPagesIT extends ConsoleTest {
         assertThat(page.locator(".stats")).containsText("Sent");
         assertThat(release.get("name").asString()).isEqualTo(titleOf(wine));
         assertThat(release.get("quantity").asInt()).isEqualTo(6);
-        assertThat(release.get("waitingLine").asBoolean()).isTrue();
+        assertThat(release.get("hasWaitlist").asBoolean()).isTrue();
         assertThat(sentChanges().getFirst()).doesNotContain("safeguards");
         assertThat(merchant.read("/api/announcements/" + idInAddress()).get("saleId").asString())
                 .isEqualTo(release.get("id").asString());

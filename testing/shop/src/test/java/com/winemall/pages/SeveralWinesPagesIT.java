@@ -383,7 +383,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
     private Sale planOffer(Duration startsIn, Map<String, ?> fields, int... bottles) {
         var items = items(fields, Map.of("perCustomer", 3), bottles);
         return merchant.planSale(
-                items, shop.now().plus(startsIn), with(TERMS, Map.of("waitingLine", true)));
+                items, shop.now().plus(startsIn), with(TERMS, Map.of("hasWaitlist", true)));
     }
 
     /// Entries end after two minutes, the list closes after four, and the draw is after five.

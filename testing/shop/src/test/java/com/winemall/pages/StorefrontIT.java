@@ -428,7 +428,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_customer_queues_for_several_bottles_of_a_sold_out_wine() {
+    void a_customer_backorders_several_bottles_of_a_sold_out_wine() {
 
         logIn();
         open(addWine(0));
@@ -596,7 +596,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void the_position_in_the_queue_is_updated() {
+    void the_backorder_position_is_updated() {
         logIn();
         var ahead = shop.newShopper();
         var release = soldOutRelease(List.of(ahead));
@@ -627,7 +627,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_customer_can_leave_the_queue() {
+    void a_customer_can_cancel_a_backorder() {
         var customer = logIn();
         var release = soldOutRelease(List.of());
         open(release);
@@ -670,7 +670,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_customer_can_leave_the_queue_for_a_coupon() {
+    void a_customer_can_leave_the_waitlist_for_a_coupon() {
         var customer = logIn();
         var campaign = merchant.startCampaign(1, 50_000, Map.of());
         var first = shop.newShopper();
@@ -836,7 +836,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_wine_that_was_taken_off_sale_offers_neither_order_nor_queue() {
+    void a_wine_that_was_taken_off_sale_offers_neither_order_nor_backorder() {
         var wine = addWine(7, Map.of("forSale", false));
 
         open(wine);
@@ -896,7 +896,7 @@ class StorefrontIT extends ShoppingTest {
         var soldOut = addWine(0, LONG_TITLE);
         customer.login().put(soldOut.path() + "/restock-subscription", Map.of()).expect(204);
         var inRelease = addWine(1, LONG_TITLE);
-        var gone = merchant.openSale(inRelease, 1, Map.of("waitingLine", true));
+        var gone = merchant.openSale(inRelease, 1, Map.of("hasWaitlist", true));
         shop.newShoppers(2).forEach(other -> other.enter(gone).expect(201, 202));
         var before = merchant.planSale(wine, 60, shop.now().plus(Duration.ofHours(54)), Map.of());
         var open = merchant.openSale(wine, 60, Map.of());
@@ -941,7 +941,7 @@ class StorefrontIT extends ShoppingTest {
 
     /// Opens a release whose only bottle is gone, and for which these customers are queued.
     private Sale soldOutRelease(List<Shopper> waitlisted) {
-        var release = merchant.openSale(addWine(1), 1, Map.of("waitingLine", true));
+        var release = merchant.openSale(addWine(1), 1, Map.of("hasWaitlist", true));
         shop.newShopper().enter(release).expect(201);
         waitlisted.forEach(customer -> customer.enter(release).expect(202));
         merchant.awaitStatus(release, "SOLD_OUT");

@@ -30,7 +30,7 @@ public final class OtherVersions {
     /// The golden files that are sent. The consumers' tests create what these refer to.
     private static final List<String> SAMPLES =
             """
-            RedeemCoupon ReturnCoupon CouponAssigned CouponQueued
+            RedeemCoupon ReturnCoupon CouponAssigned CouponWaitlisted
             CouponRedeemed CouponRejected CouponReturned
             StockBackordered StockCommitted StockLost StockRejected StockRejected.released-before
             StockReleased StockReserved StockReturned

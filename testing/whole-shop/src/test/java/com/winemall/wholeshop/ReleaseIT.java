@@ -41,7 +41,7 @@ class ReleaseIT {
                         wine,
                         "quantity",
                         1,
-                        "waitingLine",
+                        "hasWaitlist",
                         true,
                         "startsAt",
                         start.toString(),

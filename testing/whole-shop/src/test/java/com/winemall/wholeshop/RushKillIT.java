@@ -98,7 +98,7 @@ class RushKillIT {
         var customers = CustomerFactory.make(CROWD, MALL.admin());
         var offers = new OfferClient(MALL.client(), MALL.admin());
         var wine = offers.wine("Rushed", UNITS);
-        var sale = "/api/sales/" + offers.release("Rush", wine, UNITS, Map.of("waitingLine", true));
+        var sale = "/api/sales/" + offers.release("Rush", wine, UNITS, Map.of("hasWaitlist", true));
         var campaign = "/api/coupon-campaigns/" + offers.campaign("Rush", COUPONS);
         var answers = new CountDownLatch(ANSWERS_BEFORE_THE_BLOW);
         var entries = new Clicks(sale + "/entries", answers);
@@ -167,7 +167,7 @@ class RushKillIT {
                         .collect(toMap(told -> told.customer().id(), told -> told, (_, it) -> it))
                         .values();
         assertThat(waiting).hasSize(CROWD - served.size());
-        assertThat(waiting).allMatch(told -> told.text("outcome").equals("WAITING"));
+        assertThat(waiting).allMatch(told -> told.text("outcome").equals("WAITLISTED"));
         assertThat(
                         waiting.stream()
                                 .map(told -> get(me, told.customer()).get("position").asLong())

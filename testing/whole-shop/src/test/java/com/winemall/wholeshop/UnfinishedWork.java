@@ -164,7 +164,7 @@ final class UnfinishedWork {
     }
 
     Rest releaseWithWaitlist() {
-        var release = releaseOfOneBottle(Map.of("waitingLine", true));
+        var release = releaseOfOneBottle(Map.of("hasWaitlist", true));
         var winner = shop.newCustomer();
         var next = shop.newCustomer();
         var last = shop.newCustomer();
@@ -185,7 +185,7 @@ final class UnfinishedWork {
     /// update.
     Rest runningDeadline() {
         var release =
-                releaseOfOneBottle(Map.of("waitingLine", true, "paymentWindow", SOON.toString()));
+                releaseOfOneBottle(Map.of("hasWaitlist", true, "paymentWindow", SOON.toString()));
         var winner = shop.newCustomer();
         var next = shop.newCustomer();
         var won = shop.orderOf(shop.enter(release, winner).expect(201));

@@ -108,7 +108,7 @@ record YearOfOrders(String order, String customer, String release) {
                 "orders",
                 """
                 insert into place (pool_id, ticket, person, reference, quantity, state, number,
-                    from_queue, arrived_at, admitted_at, ended_at, code)
+                    from_waitlist, arrived_at, admitted_at, ended_at, code)
                 select '%1$s', n, copy_customer::uuid, copy_order::uuid, 1,
                        case when n <= 20000 then 'SOLD' else 'LEFT' end,
                        case when n <= 20000 then n end, false, now(),

@@ -41,7 +41,7 @@ public sealed interface CouponEvent extends Message {
     /// @param position the 1-based waitlist position
     /// @param campaignName the campaign name; present only when the user has just joined, not
     ///   when the waitlist has moved
-    @WireName("CouponQueued")
+    @WireName("CouponWaitlisted")
     record CouponWaitlisted(
             CampaignId campaignId,
             CustomerId customerId,
@@ -54,7 +54,7 @@ public sealed interface CouponEvent extends Message {
     /// A user has left the waitlist without a coupon.
     ///
     /// @param closed whether the campaign ended; otherwise the user left
-    @WireName("CouponQueueLeft")
+    @WireName("CouponWaitlistLeft")
     record CouponWaitlistLeft(
             CampaignId campaignId,
             CustomerId customerId,

@@ -52,7 +52,7 @@ public sealed interface SaleNotice extends Message {
     /// The customer joined the waitlist.
     ///
     /// @param position the 1-based waitlist position
-    @WireName("QueueJoined")
+    @WireName("WaitlistJoined")
     record WaitlistJoined(
             SaleId saleId,
             CustomerId customerId,
@@ -64,7 +64,7 @@ public sealed interface SaleNotice extends Message {
             implements SaleNotice {}
 
     /// The customer gets no units: the sale closed, or fewer are left than the customer wanted.
-    @WireName("QueueClosed")
+    @WireName("WaitlistClosed")
     record WaitlistClosed(
             SaleId saleId,
             CustomerId customerId,

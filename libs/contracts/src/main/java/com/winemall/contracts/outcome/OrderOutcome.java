@@ -53,7 +53,7 @@ public sealed interface OrderOutcome extends Message {
             long subtotal,
             long discount,
             long total,
-            boolean servedFromQueue,
+            boolean reservedAfterWait,
             Instant paymentDueAt,
             @Nullable Long couponMinimum,
             @Nullable SaleId saleId,

@@ -96,7 +96,7 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
                         join place using (pool_id)
                         where pool.state <> 'SETTLED'
                           and place.person = :person
-                          and place.state = 'WAITING'
+                          and place.state = 'WAITLISTED'
                         union
                         select pool_id
                         from pool

@@ -266,7 +266,7 @@ public class AdmissionService {
             reply = scripts.status(poolId, person, lot);
         }
         return switch (reply.text(0)) {
-            case "WAITING" -> new AdmissionResult.Waiting(reply.positions(1), true);
+            case "WAITLISTED" -> new AdmissionResult.Waitlisted(reply.positions(1), true);
             case "QUEUED" -> inWaitingRoom(reply);
             case "SAME" -> admitted(reply, person, true);
             case "PART" -> whole(reply.admission(2, person), reply.positions(1));
@@ -332,8 +332,8 @@ public class AdmissionService {
         return switch (reply.text(0)) {
             case "ADMITTED", "JOINED" -> placed(reply, person, refusals);
             case "ADMITTED_EARLY" -> admitted(reply, person, false);
-            case "JOINED_EARLY" -> new AdmissionResult.Waiting(reply.positions(1), false);
-            case "WAITING" -> new AdmissionResult.Waiting(reply.positions(1), true);
+            case "JOINED_EARLY" -> new AdmissionResult.Waitlisted(reply.positions(1), false);
+            case "WAITLISTED" -> new AdmissionResult.Waitlisted(reply.positions(1), true);
             case "QUEUED" -> inWaitingRoom(reply);
             case "SAME" -> admitted(reply, person, true);
             case "ALREADY" -> new AdmissionResult.AlreadyIn(reply.admission(1, person));
@@ -375,7 +375,7 @@ public class AdmissionService {
             return new AdmissionResult.Refused(refusal);
         }
         return lines.isEmpty()
-                ? new AdmissionResult.Waiting(positions, false)
+                ? new AdmissionResult.Waitlisted(positions, false)
                 : new AdmissionResult.Admitted(lines, positions, false);
     }
 
@@ -396,7 +396,7 @@ public class AdmissionService {
         return admissions
                 .ofPerson(poolId, person, null)
                 .<AdmissionStatus>map(row ->
-                        row.state() == AdmissionState.WAITING
+                        row.state() == AdmissionState.WAITLISTED
                                 ? new AdmissionResult.NotReady()
                                 : whole(row.admission(), Map.of()))
                 .orElse(otherwise);

@@ -278,7 +278,7 @@ public class EntryWriter implements CommitOwner {
             var admission = entry.admission();
             var ticket = Ticket.of(admission);
             var row = row(ticket);
-            if (row != null && row.state() != AdmissionState.WAITING) {
+            if (row != null && row.state() != AdmissionState.WAITLISTED) {
                 if (row.state() == AdmissionState.REFUSED) {
                     refusals.put(entry, String.valueOf(row.code()));
                 }
@@ -306,13 +306,13 @@ public class EntryWriter implements CommitOwner {
                 refusals.put(entry, "ALREADY_IN");
             } else {
                 positions.put(ticket, entry.position());
-                change(admission, AdmissionState.WAITING, null);
+                change(admission, AdmissionState.WAITLISTED, null);
             }
         }
 
         private void leave(StreamEntry.Changed entry) {
             var row = row(Ticket.of(entry.admission()));
-            if (row == null || row.state() == AdmissionState.WAITING) {
+            if (row == null || row.state() == AdmissionState.WAITLISTED) {
                 change(entry.admission(), AdmissionState.LEFT, entry.unserved() ? UNSERVED : null);
             }
         }
@@ -331,7 +331,7 @@ public class EntryWriter implements CommitOwner {
         }
 
         private void noteLive(AdmissionRow row) {
-            if (row.state() == AdmissionState.WAITING || row.state() == AdmissionState.ADMITTED) {
+            if (row.state() == AdmissionState.WAITLISTED || row.state() == AdmissionState.ADMITTED) {
                 live.put(Person.of(row.admission()), Ticket.of(row.admission()));
             }
         }
@@ -358,7 +358,7 @@ public class EntryWriter implements CommitOwner {
             lots.save(changedLots);
             takenUnits.forEach(pools::take);
             notifyOwner(
-                    inState(AdmissionState.WAITING).stream().map(this::position).toList(),
+                    inState(AdmissionState.WAITLISTED).stream().map(this::position).toList(),
                     owner::joined);
             notifyOwner(inState(AdmissionState.LEFT, row -> row.code() == null), owner::left);
             notifyOwner(

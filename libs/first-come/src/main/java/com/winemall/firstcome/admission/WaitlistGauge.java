@@ -11,7 +11,7 @@ public class WaitlistGauge {
                 "winemall.pool.waiting",
                 "people on the waitlists of all pools",
                 () ->
-                        jdbc.sql("select count(*) from place where state = 'WAITING'")
+                        jdbc.sql("select count(*) from place where state = 'WAITLISTED'")
                                 .query(Long.class)
                                 .single());
     }

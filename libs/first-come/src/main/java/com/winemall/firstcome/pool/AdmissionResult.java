@@ -30,7 +30,7 @@ public sealed interface AdmissionResult {
     /// The person is on the waitlist of at least one item.
     ///
     /// @param positions the 1-based waitlist positions, by item
-    record Waiting(Map<Integer, Long> positions, boolean again)
+    record Waitlisted(Map<Integer, Long> positions, boolean again)
             implements AdmissionResult, AdmissionStatus {
 
         /// Returns the best of the positions.

@@ -1,7 +1,7 @@
 package com.winemall.firstcome.pool;
 
 public enum AdmissionState {
-    WAITING,
+    WAITLISTED,
     ADMITTED,
     SOLD,
     /// Left the waitlist without units.

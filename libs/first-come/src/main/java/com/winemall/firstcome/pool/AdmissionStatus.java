@@ -3,7 +3,7 @@ package com.winemall.firstcome.pool;
 /// A person's current place in a pool.
 public sealed interface AdmissionStatus
         permits AdmissionResult.Admitted,
-                AdmissionResult.Waiting,
+                AdmissionResult.Waitlisted,
                 AdmissionResult.InWaitingRoom,
                 AdmissionResult.InLottery,
                 AdmissionResult.NotReady,

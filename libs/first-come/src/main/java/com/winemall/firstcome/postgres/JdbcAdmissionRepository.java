@@ -60,7 +60,7 @@ public class JdbcAdmissionRepository {
                         %1$s
                         join unnest(:pools::uuid[], :people::uuid[]) as asked (pool_id, person)
                             using (pool_id, person)
-                        where state in ('WAITING', 'ADMITTED')
+                        where state in ('WAITLISTED', 'ADMITTED')
                         """
                                 .formatted(COLUMNS))
                 .param("pools", texts(admissions, Admission::poolId))
@@ -74,10 +74,10 @@ public class JdbcAdmissionRepository {
         jdbc.sql(
                         """
                         insert into place (pool_id, ticket, person, reference, request, quantity,
-                            state, number, from_queue, arrived_at, admitted_at, ended_at, code,
+                            state, number, from_waitlist, arrived_at, admitted_at, ended_at, code,
                             untold_epoch, up_to, item)
                         select pool_id, ticket, person, reference, request, quantity, state,
-                            number, from_queue, arrived_at, admitted_at,
+                            number, from_waitlist, arrived_at, admitted_at,
                             case when state in ('LEFT', 'REFUSED') then :now::timestamptz end,
                             code,
                             case when state = 'REFUSED'
@@ -88,10 +88,10 @@ public class JdbcAdmissionRepository {
                             :requests, :quantities, :states, :numbers::bigint[], :fromWaitlist,
                             :arrived::timestamptz[], :admitted::timestamptz[], :codes, :upTo, :items)
                             as written (pool_id, ticket, person, reference, request, quantity,
-                                state, number, from_queue, arrived_at, admitted_at, code, up_to, item)
+                                state, number, from_waitlist, arrived_at, admitted_at, code, up_to, item)
                         on conflict (pool_id, ticket) do update
                         set state = excluded.state, number = excluded.number,
-                            from_queue = excluded.from_queue, admitted_at = excluded.admitted_at,
+                            from_waitlist = excluded.from_waitlist, admitted_at = excluded.admitted_at,
                             ended_at = excluded.ended_at, code = excluded.code,
                             untold_epoch = excluded.untold_epoch, quantity = excluded.quantity
                         """)
@@ -185,7 +185,7 @@ public class JdbcAdmissionRepository {
                         """
                         update place
                         set state = 'LEFT', code = 'unserved', ended_at = :now::timestamptz
-                        where pool_id = :id and state = 'WAITING'
+                        where pool_id = :id and state = 'WAITLISTED'
                           and item in (select item from pool_item where pool_id = :id and state = 'SETTLED')
                         returning pool_id, ticket, person, reference, request, quantity, state,
                             number, arrived_at, admitted_at, code, up_to, item
@@ -222,7 +222,7 @@ public class JdbcAdmissionRepository {
                                 + """
                                 where pool_id = :id and person = :person
                                   and item = coalesce(:item::integer, item)
-                                  and state in ('WAITING', 'ADMITTED', 'SOLD')
+                                  and state in ('WAITLISTED', 'ADMITTED', 'SOLD')
                                 order by ticket desc limit 1
                                 """)
                 .param("id", poolId)
@@ -254,7 +254,7 @@ public class JdbcAdmissionRepository {
                         COLUMNS
                                 + """
                                 where pool_id = :id and ticket > :after
-                                  and state in ('WAITING', 'ADMITTED', 'SOLD')
+                                  and state in ('WAITLISTED', 'ADMITTED', 'SOLD')
                                 order by ticket limit :limit
                                 """)
                 .param("id", poolId)
@@ -348,7 +348,7 @@ public class JdbcAdmissionRepository {
                         select pool_id, item,
                                coalesce(sum(quantity - given_back) filter (where state = 'ADMITTED'), 0) as held,
                                coalesce(sum(quantity - given_back) filter (where state = 'SOLD'), 0) as sold,
-                               count(*) filter (where state = 'WAITING') as waiting,
+                               count(*) filter (where state = 'WAITLISTED') as waiting,
                                coalesce(sum(%s) filter (where untold_epoch is not null), 0) as unsynced
                         from place where pool_id = any(:ids::uuid[])
                         group by pool_id, item

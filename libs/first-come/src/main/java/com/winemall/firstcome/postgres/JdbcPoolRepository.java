@@ -39,7 +39,7 @@ public class JdbcPoolRepository {
     public void insert(PoolTerms terms) {
         jdbc.sql(
                         """
-                        insert into pool (pool_id, has_queue, rate, opens_at, closes_at)
+                        insert into pool (pool_id, has_waitlist, rate, opens_at, closes_at)
                         values (:id, :line, :rate, :opensAt, :closesAt)
                         on conflict (pool_id) do nothing
                         """)
@@ -106,7 +106,7 @@ public class JdbcPoolRepository {
         List<ItemRow> items = new ArrayList<>();
         jdbc.sql(
                         """
-                        select pool_id, has_queue, rate, opens_at, closes_at, pool.state, pause_reason,
+                        select pool_id, has_waitlist, rate, opens_at, closes_at, pool.state, pause_reason,
                                epoch, item_id, item, quantity, taken, per_person,
                                coalesce(nullif(pool_item.state, 'OPEN'), pool.state) as item_state,
                                item = max(item) over (partition by pool_id) as is_last
@@ -325,7 +325,7 @@ public class JdbcPoolRepository {
         return new PoolRow(
                 row.getObject("pool_id", UUID.class),
                 items,
-                row.getBoolean("has_queue"),
+                row.getBoolean("has_waitlist"),
                 row.getInt("rate"),
                 instant(row, "opens_at"),
                 instantOrNull(row, "closes_at"),

@@ -108,7 +108,7 @@ public class LotRepository {
                     then not exists (select from place where place.reference = lot.reference)
                     else exists (select from place
                                  where place.pool_id = lot.pool_id and place.person = lot.person
-                                   and place.state = 'WAITING' and arrived_at = draw_at)
+                                   and place.state = 'WAITLISTED' and arrived_at = draw_at)
                 end
                 """);
     }

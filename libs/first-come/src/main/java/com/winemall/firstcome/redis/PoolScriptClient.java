@@ -216,7 +216,7 @@ public class PoolScriptClient {
                     case ADMITTED -> "HELD";
                     case SOLD -> "SOLD";
                     case RELEASED, REFUSED -> "RELEASED";
-                    case WAITING, LEFT -> throw new IllegalArgumentException(end + " has no units");
+                    case WAITLISTED, LEFT -> throw new IllegalArgumentException(end + " has no units");
                 },
                 end.state() == AdmissionState.REFUSED ? "refused" : end.code(),
                 end.epoch(),
@@ -381,7 +381,7 @@ public class PoolScriptClient {
         var admission = row.admission();
         var state =
                 switch (row.state()) {
-                    case WAITING -> "W";
+                    case WAITLISTED -> "W";
                     case ADMITTED -> "H";
                     case SOLD -> "S";
                     case LEFT, RELEASED, REFUSED ->

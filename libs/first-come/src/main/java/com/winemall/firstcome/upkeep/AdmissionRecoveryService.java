@@ -90,7 +90,7 @@ public class AdmissionRecoveryService {
                                 .isPresent();
                 save(
                         first,
-                        hasWaitlist && !isInAgain ? AdmissionState.WAITING : AdmissionState.LEFT);
+                        hasWaitlist && !isInAgain ? AdmissionState.WAITLISTED : AdmissionState.LEFT);
             } else if (owner.admitsAgainAfterLoss()
                     && !isInAgain
                     && fit(lines)

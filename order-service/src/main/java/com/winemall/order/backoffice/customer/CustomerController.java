@@ -70,7 +70,7 @@ class CustomerController {
             description =
                     """
                     Returns the customer's last 20 sales, including allocations, and the shop's last
-                    three sales. `result` is a rejection reason, `WAITING`, `LEFT` or `NOT_SERVED`,
+                    three sales. `result` is a rejection reason, `WAITLISTED`, `LEFT` or `NOT_SERVED`,
                     or for a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. Quantities are
                     summed across a sale's wines. Each rejection is listed once, and retained for 30
                     days after the sale.

@@ -46,7 +46,7 @@ record Participation(
             Result result, Instant at, @Nullable Integer position, @Nullable Instant lastSoldAt) {}
 
     enum Result {
-        WAITING,
+        WAITLISTED,
         /// The customer left the waitlist.
         LEFT,
         /// The customer got no units, because the waitlist ended, or too few units could still

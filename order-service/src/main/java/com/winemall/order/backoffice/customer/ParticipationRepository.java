@@ -141,7 +141,7 @@ class ParticipationRepository {
         jdbc.sql(
                         """
                         select pool_id as sale_id, arrived_at as at,
-                               case when state = 'WAITING' then 'WAITING'
+                               case when state = 'WAITLISTED' then 'WAITLISTED'
                                     when code = 'unserved' then 'NOT_SERVED'
                                     else 'LEFT'
                                end as result,
@@ -149,11 +149,11 @@ class ParticipationRepository {
                                 from place ahead
                                 where ahead.pool_id = place.pool_id and ahead.ticket < place.ticket
                                   and ahead.item = place.item and ahead.admitted_at is null
-                                  and (ahead.state = 'WAITING' or ahead.ended_at >= place.ended_at)
+                                  and (ahead.state = 'WAITLISTED' or ahead.ended_at >= place.ended_at)
                                ) as position,
                                null::timestamptz as last_sold_at
                         from place
-                        where person = :customer and state in ('WAITING', 'LEFT')
+                        where person = :customer and state in ('WAITLISTED', 'LEFT')
                         union all
                         select sale_id, decided_at, outcome, null,
                                (select admitted_at

@@ -278,7 +278,7 @@ final class OrderRowMapper {
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 new Placement.Terms(
-                        OrderOrigin.of(row.getString("origin")),
+                        OrderOrigin.valueOf(row.getString("origin")),
                         WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
                         convert(row.getObject("sale_id", UUID.class), SaleId::new),
                         convert(

@@ -241,7 +241,7 @@ public class EnterReleaseHandler {
             case AdmissionResult.NotOpen _, AdmissionResult.Paused _ -> EntryOutcome.SALE_NOT_OPEN;
             case AdmissionResult.Closed _ -> EntryOutcome.SALE_CLOSED;
             case AdmissionResult.Admitted _,
-                    AdmissionResult.Waiting _,
+                    AdmissionResult.Waitlisted _,
                     AdmissionResult.InWaitingRoom _,
                     AdmissionResult.InLottery _,
                     AdmissionResult.TooMany _,

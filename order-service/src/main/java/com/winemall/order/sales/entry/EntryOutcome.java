@@ -3,7 +3,7 @@ package com.winemall.order.sales.entry;
 /// The answer to an entry to a release, as operators see it in the history of entries.
 public enum EntryOutcome {
     ADMITTED,
-    WAITING,
+    WAITLISTED,
     SOLD_OUT,
     ALREADY_ENTERED,
     INELIGIBLE,

@@ -147,7 +147,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
         historyWriter.add(
                 new SaleId(place.poolId()),
                 new CustomerId(place.person()),
-                EntryOutcome.WAITING,
+                EntryOutcome.WAITLISTED,
                 now);
     }
 
@@ -263,7 +263,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
         broadcast.announce(
                 head.stream()
                         .filter(it -> hasOneWine(it.poolId()))
-                        .map(it -> update(it.poolId(), it.person(), "WAITING", it.position(), at))
+                        .map(it -> update(it.poolId(), it.person(), "WAITLISTED", it.position(), at))
                         .toList());
     }
 
@@ -284,7 +284,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
         return new CustomerUpdate(
                 new CustomerId(person),
                 ChronoUnit.MICROS.between(Instant.EPOCH, now),
-                new Frame(Frame.Kind.QUEUE, poolId, status, null, position, now));
+                new Frame(Frame.Kind.POSITION, poolId, status, null, position, now));
     }
 
     @Override

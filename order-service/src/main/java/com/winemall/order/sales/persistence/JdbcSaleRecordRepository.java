@@ -60,7 +60,7 @@ record JdbcSaleRecordRepository(
         return isTrue(
                 """
                 select exists (select from place join pool_item using (pool_id, item)
-                               where item_id = :id and place.state = 'WAITING')
+                               where item_id = :id and place.state = 'WAITLISTED')
                     or exists (select from lot join sale on offer_id = pool_id and item_position = any(items)
                                where id = :id and lot.state = 'UNDRAWN')
                 """);

@@ -74,7 +74,7 @@ class JdbcSaleRepository implements SaleRepository {
                             column("starts_at", "timestamptz", it -> it.plan().startsAt()),
                             column("ends_at", "timestamptz", it -> it.plan().endsAt()),
                             column("per_customer", "integer", it -> it.plan().perCustomer()),
-                            column("waiting_line", "boolean", it -> it.plan().hasWaitlist()),
+                            column("has_waitlist", "boolean", it -> it.plan().hasWaitlist()),
                             column(
                                     "arrivals_per_second",
                                     "integer",
@@ -431,7 +431,7 @@ class JdbcSaleRepository implements SaleRepository {
                         instant(row, "starts_at"),
                         instant(row, "ends_at"),
                         row.getInt("per_customer"),
-                        row.getBoolean("waiting_line"),
+                        row.getBoolean("has_waitlist"),
                         row.getObject("arrivals_per_second", Integer.class),
                         list(row.getString("tiers"), TIERS),
                         window == null ? null : Duration.ofSeconds(window),

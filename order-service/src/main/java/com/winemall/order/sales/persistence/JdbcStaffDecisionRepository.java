@@ -94,7 +94,7 @@ class JdbcStaffDecisionRepository implements StaffDecisionRepository {
         union all
         select from lot where pool_id = %1$s and person = :user and state = 'UNDRAWN'
         union all
-        select from place where pool_id = %1$s and person = :user and state in ('WAITING', 'ADMITTED')
+        select from place where pool_id = %1$s and person = :user and state in ('WAITLISTED', 'ADMITTED')
         """
                 .formatted(offer);
     }

@@ -84,7 +84,7 @@ class SaleInvariants {
                        || sum(place.quantity) || ' units'
                 from place
                 join pool_item pool using (pool_id, item)
-                where place.state in ('WAITING', 'ADMITTED', 'SOLD')
+                where place.state in ('WAITLISTED', 'ADMITTED', 'SOLD')
                   and (:all or place.pool_id = any(:ids::uuid[]) or item_id = any(:ids::uuid[]))
                 group by place.pool_id, place.item, place.person, pool.per_person
                 having count(*) filter (where place.state <> 'SOLD') > 1

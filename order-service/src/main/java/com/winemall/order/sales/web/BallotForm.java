@@ -69,7 +69,7 @@ record BallotForm(
                         && plan.tiers().isEmpty()
                         && plan.safeguards().lotteryWindow() == null,
                 "kind",
-                "BALLOT has no waitingLine, arrivalsPerSecond, tiers or lotteryWindow",
+                "BALLOT has no hasWaitlist, arrivalsPerSecond, tiers or lotteryWindow",
                 problems);
         var window = Duration.between(plan.startsAt(), terms.entriesUntil());
         NewSale.require(

@@ -64,14 +64,14 @@ class EntryController {
                     - 201 `ADMITTED`, with `Location`: order `orderId` was placed, and `number` is
                       the admission number, starting at 1. If the order ends unpaid, the customer
                       can enter again.
-                    - 202 `WAITING`: the customer is on the waitlist at `position`. Each released
+                    - 202 `WAITLISTED`: the customer is on the waitlist at `position`. Each released
                       unit goes to the first customer in line, who is emailed and must pay within
                       `paymentWindow`.
                     - 202 `QUEUED`, with `Retry-After`: the customer is in the waiting room. Retry
                       after `retryAfter` seconds, with `ticket` in the `Queue-Ticket` header.
                     - 202 `IN_LOTTERY`, only if `lotteryWindow` exceeds one second: retry at
                       `drawAt` with the same `Idempotency-Key` for the result. A losing entry gets
-                      `WAITING`, even without `waitingLine`. It gets `SOLD_OUT` if it requests more
+                      `WAITLISTED`, even without `hasWaitlist`. It gets `SOLD_OUT` if it requests more
                       than can become available, or `IN_LOTTERY` if the next tier's lottery is
                       already open.
 
@@ -151,7 +151,7 @@ class EntryController {
             content = @Content(schema = @Schema(implementation = EntryView.class)))
     @ApiResponse(
             responseCode = "202",
-            description = "WAITING, QUEUED or IN_LOTTERY",
+            description = "WAITLISTED, QUEUED or IN_LOTTERY",
             content = @Content(schema = @Schema(implementation = EntryView.class)))
     ResponseEntity<?> enter(
             Caller caller,
@@ -180,7 +180,7 @@ class EntryController {
     @ProblemCodes({
         "403 INELIGIBLE",
         "404 SALE_NOT_FOUND",
-        "404 NOT_IN_QUEUE",
+        "404 NOT_WAITING",
         "409 SALE_CLOSED",
         "409 SALE_NOT_OPEN"
     })
@@ -210,7 +210,7 @@ class EntryController {
                     latest order that has not ended.
 
                     After a ballot's draw, the outcome is `ADMITTED` with the latest `orderId`, or
-                    `WAITING` if the entry has not won yet. Each item then includes its `place`, the
+                    `WAITLISTED` if the entry has not won yet. Each item then includes its `place`, the
                     units originally ordered (`won`), and any published winnings that the shop can
                     no longer supply (`lost`). An excluded entry has `excluded: true`, and an
                     `exclusionReason` until the ballot ends.

@@ -38,7 +38,7 @@ class EntryResponseMapper {
             case AdmissionResult.Admitted it ->
                     ResponseEntity.created(URI.create("/api/orders/" + it.admission().reference()))
                             .body(admitted(offer, it));
-            case AdmissionResult.Waiting it -> ResponseEntity.accepted().body(waiting(offer, it));
+            case AdmissionResult.Waitlisted it -> ResponseEntity.accepted().body(waitlisted(offer, it));
             case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) -> {
                 var view = EntryView.queued(position, ticket, wait);
                 yield ResponseEntity.accepted()
@@ -99,8 +99,8 @@ class EntryResponseMapper {
                 .with(items(offer, units, admitted.positions(), order), null);
     }
 
-    EntryView waiting(Offer offer, AdmissionResult.Waiting waiting) {
-        return EntryView.waiting(waiting.position())
+    EntryView waitlisted(Offer offer, AdmissionResult.Waitlisted waiting) {
+        return EntryView.waitlisted(waiting.position())
                 .with(items(offer, Map.of(), waiting.positions(), null), null);
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A customer's entry in a sale.
 ///
-/// @param outcome the entry status. `ADMITTED`: an order was placed. `WAITING`: on the waitlist.
+/// @param outcome the entry status. `ADMITTED`: an order was placed. `WAITLISTED`: on the waitlist.
 ///   `QUEUED`: in the waiting room. `IN_LOTTERY`: awaiting the draw
 /// @param orderId the order ID, once admitted
 /// @param number the admission sequence number, starting at 1
@@ -90,7 +90,7 @@ record EntryView(
     enum Outcome {
         ADMITTED,
         /// The customer is on the waitlist, and waits for a unit to become free.
-        WAITING,
+        WAITLISTED,
         /// The customer is in the waiting room, because too many entries arrived at once.
         QUEUED,
         /// The customer entered before the opening, and waits for the lottery's draw.
@@ -133,9 +133,9 @@ record EntryView(
                 null);
     }
 
-    static EntryView waiting(long position) {
+    static EntryView waitlisted(long position) {
         return new EntryView(
-                Outcome.WAITING,
+                Outcome.WAITLISTED,
                 null,
                 null,
                 null,

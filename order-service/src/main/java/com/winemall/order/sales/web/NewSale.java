@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// @param startsAt when the sale is scheduled to start
 /// @param endsAt when the sale ends
 /// @param perCustomer the purchase limit per customer, in units; defaults to 1
-/// @param waitingLine whether customers can join a waitlist once the release sells out; defaults to
+/// @param hasWaitlist whether customers can join a waitlist once the release sells out; defaults to
 ///   false
 /// @param arrivalsPerSecond the waiting room's admission rate, in customers per second, or 0 for no
 ///   limit; defaults to 2,000
@@ -66,7 +66,7 @@ record NewSale(
         @NotNull Instant startsAt,
         @NotNull Instant endsAt,
         @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
-        @Nullable Boolean waitingLine,
+        @Nullable Boolean hasWaitlist,
         @Nullable @Min(0) @Max(NewSale.ARRIVALS_MAX) Integer arrivalsPerSecond,
         @Nullable @Size(max = NewSale.TIERS_MAX) List<@Valid @NotNull Tier> tiers,
         @Nullable Duration paymentWindow,
@@ -113,7 +113,7 @@ record NewSale(
         require(
                 kind != SaleKind.ALLOCATION || !plan.hasReleaseTerms(),
                 "kind",
-                "ALLOCATION has no perCustomer, waitingLine, arrivalsPerSecond, tiers or safeguards",
+                "ALLOCATION has no perCustomer, hasWaitlist, arrivalsPerSecond, tiers or safeguards",
                 problems);
         require(
                 kind == SaleKind.ALLOCATION || plan.message() == null,
@@ -218,7 +218,7 @@ record NewSale(
                 startsAt,
                 endsAt,
                 Objects.requireNonNullElse(perCustomer, 1),
-                Objects.requireNonNullElse(waitingLine, false),
+                Objects.requireNonNullElse(hasWaitlist, false),
                 arrivalsPerSecond,
                 Objects.requireNonNullElse(tiers, List.of()),
                 paymentWindow,

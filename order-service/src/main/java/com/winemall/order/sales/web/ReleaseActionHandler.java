@@ -46,7 +46,7 @@ class ReleaseActionHandler implements CustomerActionHandler {
         return switch (admissions.status(release.id().value(), caller.id().value())) {
             case AdmissionResult.Admitted it -> answers.admitted(offer, it);
 
-            case AdmissionResult.Waiting it -> answers.waiting(offer, it);
+            case AdmissionResult.Waitlisted it -> answers.waitlisted(offer, it);
             case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) ->
                     EntryView.queued(position, ticket, wait);
             case AdmissionResult.InLottery(var lot) -> answers.inLottery(offer, lot);
@@ -74,7 +74,7 @@ class ReleaseActionHandler implements CustomerActionHandler {
             case LEFT -> {}
             case NOT_WAITING ->
                     throw new ProblemException(
-                            SaleProblem.NOT_IN_QUEUE,
+                            SaleProblem.NOT_WAITING,
                             "If you were admitted in the meantime, cancel the order instead");
             case NOT_READY -> throw EntryResponseMapper.notReady();
         }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// @param startsAt when the sale is scheduled to start
 /// @param endsAt when the sale ends
 /// @param perCustomer the purchase limit per customer, in units
-/// @param waitingLine whether customers can join a waitlist once the release sells out
+/// @param hasWaitlist whether customers can join a waitlist once the release sells out
 /// @param arrivalsPerSecond the waiting room's admission rate, in customers per second, or 0 for no
 ///   limit; null resets it to the default
 /// @param tiers the access tiers; null opens the sale to all customers at once
@@ -62,7 +62,7 @@ record SalePatch(
         @Nullable Instant startsAt,
         @Nullable Instant endsAt,
         @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
-        @Nullable Boolean waitingLine,
+        @Nullable Boolean hasWaitlist,
         @Nullable Optional<@Min(0) @Max(NewSale.ARRIVALS_MAX) Integer> arrivalsPerSecond,
         @Nullable Optional<@Size(max = NewSale.TIERS_MAX) List<@Valid @NotNull Tier>> tiers,
         @Nullable Optional<Duration> paymentWindow,
@@ -110,7 +110,7 @@ record SalePatch(
                 Objects.requireNonNullElse(startsAt, plan.startsAt()),
                 Objects.requireNonNullElse(endsAt, plan.endsAt()),
                 Objects.requireNonNullElse(perCustomer, plan.perCustomer()),
-                Objects.requireNonNullElse(waitingLine, plan.hasWaitlist()),
+                Objects.requireNonNullElse(hasWaitlist, plan.hasWaitlist()),
                 arrivalsPerSecond == null
                         ? plan.arrivalsPerSecond()
                         : arrivalsPerSecond.orElse(null),

@@ -43,7 +43,7 @@ public interface SaleProblem {
     Problem ALLOCATION_REQUEST_GRANTED = new Problem("ALLOCATION_REQUEST_GRANTED", 409, "The request has been granted");
     Problem CUSTOMER_OWES_PAYMENTS =
             new Problem("CUSTOMER_OWES_PAYMENTS", 409, "The customer has too many unpaid orders");
-    Problem NOT_IN_QUEUE = new Problem("NOT_IN_QUEUE", 404, "You are not in the queue");
+    Problem NOT_WAITING = new Problem("NOT_WAITING", 404, "You have no waiting entry");
 
     /// @param bottles the least that this customer has to order now
     static ProblemException belowMinimum(int bottles) {

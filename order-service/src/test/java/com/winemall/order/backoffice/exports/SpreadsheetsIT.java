@@ -367,7 +367,7 @@ class SpreadsheetsIT {
         jdbc.sql(
                         """
                         with release as (
-                            insert into sale (id, offer_id, name, product_id, quantity, per_customer, waiting_line,
+                            insert into sale (id, offer_id, name, product_id, quantity, per_customer, has_waitlist,
                                               starts_at, opens_at, ends_at, status, requests, created_at)
                             values (?, ?, 'Spring', gen_random_uuid(), 3, 3, false,
                                     '2007-01-10Z', '2007-01-10Z', '2007-01-11Z', 'CLOSED', 1, now())

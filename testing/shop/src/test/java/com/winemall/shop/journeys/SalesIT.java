@@ -46,19 +46,19 @@ class SalesIT extends Journey {
 
     @Test
     void the_bottle_of_a_winner_who_does_not_pay_goes_to_the_first_on_the_waitlist() {
-        var release = merchant.openSale(merchant.addWine(1), 1, Map.of("waitingLine", true));
+        var release = merchant.openSale(merchant.addWine(1), 1, Map.of("hasWaitlist", true));
         var shoppers = shop.newShoppers(3);
         var entries = shoppers.stream().map(shopper -> shopper.enter(release)).toList();
         assertThat(entries)
                 .map(Journey::outcomeOf)
-                .containsExactly("ADMITTED", "WAITING", "WAITING");
+                .containsExactly("ADMITTED", "WAITLISTED", "WAITLISTED");
         var unpaid = shoppers.get(0).orderOf(entries.get(0)).awaitStatus("NOTPAYED");
 
         shop.advanceClockTo(unpaid.paymentDueAt());
 
         unpaid.awaitStatus("TIMEOUT");
         awaitAdmission(shoppers.get(1), release).pay();
-        assertThat(outcomeOf(shoppers.get(2).entryIn(release))).isEqualTo("WAITING");
+        assertThat(outcomeOf(shoppers.get(2).entryIn(release))).isEqualTo("WAITLISTED");
     }
 
     @Test
@@ -111,7 +111,7 @@ class SalesIT extends Journey {
         var byOutcome =
                 entrants.stream()
                         .collect(Collectors.groupingBy(it -> outcomeOf(it.entryIn(ballot))));
-        assertThat(byOutcome.get("WAITING"))
+        assertThat(byOutcome.get("WAITLISTED"))
                 .hasSize(4)
                 .allSatisfy(it -> it.awaitMails("BALLOT_LOST"));
         assertThat(byOutcome.get("ADMITTED"))
@@ -211,7 +211,7 @@ class SalesIT extends Journey {
                         .collect(Collectors.toMap(it -> outcomeOf(it.entryIn(ballot)), it -> it));
         var winner = byOutcome.get("ADMITTED");
         var unpaid = awaitAdmission(winner, ballot).awaitStatus("NOTPAYED");
-        return new DrawnBallot(ballot, wine, winner, unpaid, byOutcome.get("WAITING"));
+        return new DrawnBallot(ballot, wine, winner, unpaid, byOutcome.get("WAITLISTED"));
     }
 
     private String outcomesAfterPassingOn(DrawnBallot drawn) {

@@ -95,7 +95,7 @@ public final class OfferClient {
         return plan(
                 name,
                 start,
-                Map.of("items", items, "perCustomer", perCustomer, "waitingLine", hasWaitlist));
+                Map.of("items", items, "perCustomer", perCustomer, "hasWaitlist", hasWaitlist));
     }
 
     /// Whether a release has given all its bottles to exactly so many customers.

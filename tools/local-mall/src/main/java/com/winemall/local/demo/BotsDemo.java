@@ -243,7 +243,7 @@ public final class BotsDemo extends Demo {
                         offers.wine("Contested", UNITS),
                         UNITS,
                         start,
-                        Map.of("safeguards", safeguards, "waitingLine", true));
+                        Map.of("safeguards", safeguards, "hasWaitlist", true));
         return new Release(
                 id,
                 get("/api/sales/" + id).get("lotteryHash").asString(),

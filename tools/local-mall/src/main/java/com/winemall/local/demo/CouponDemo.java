@@ -38,7 +38,7 @@ public final class CouponDemo extends Demo {
 
         var rush = claimAtOnce(customers, campaign);
         var assigned = rush.withOutcome("ASSIGNED");
-        var waiting = rush.withOutcome("WAITING");
+        var waiting = rush.withOutcome("WAITLISTED");
 
         moreCoupons(campaign, waiting);
         someAreGivenBack(campaign, assigned, waiting);
@@ -53,7 +53,7 @@ public final class CouponDemo extends Demo {
         var rush = new Rush(mall, "/api/coupon-campaigns/" + campaign + "/claims", out);
         rush.run(customers);
         var assigned = rush.withOutcome("ASSIGNED");
-        var waiting = rush.withOutcome("WAITING");
+        var waiting = rush.withOutcome("WAITLISTED");
         check("clicks with a response", 2L * CUSTOMERS, rush.answers());
         check("coupons assigned", COUPONS, assigned.size());
         check("unique codes", COUPONS, codes(assigned).size());
@@ -114,7 +114,7 @@ public final class CouponDemo extends Demo {
                 "coupon emails are sent",
                 "customers with exactly one coupon email",
                 SERVED,
-                () -> received(served, "COUPON_ARRIVED", "QUEUE_JOINED"));
+                () -> received(served, "COUPON_ARRIVED", "WAIT_STARTED"));
     }
 
     private void checkTotals(String campaign) {

@@ -163,7 +163,7 @@ abstract class Demo {
     /// Like [#received], but leaves out the request to pay, which a customer who pays at once may
     /// never get.
     long payersReceived(Crowd payers, String... kinds) {
-        var requests = Set.of("PAYMENT_REQUEST", "RESERVATION_SERVED");
+        var requests = Set.of("PAYMENT_REQUEST", "RESERVED_AFTER_WAIT");
         return payers.customers().stream()
                 .map(customer ->
                         sent(customer.email()).stream()

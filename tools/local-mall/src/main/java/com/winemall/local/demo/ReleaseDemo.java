@@ -48,7 +48,7 @@ public final class ReleaseDemo extends Demo {
         var wine = offers.wine("Rush Cuvée", UNITS);
         var sale =
                 offers.release(
-                        "Rush", wine, UNITS, Map.of("price", SALE_PRICE, "waitingLine", true));
+                        "Rush", wine, UNITS, Map.of("price", SALE_PRICE, "hasWaitlist", true));
 
         var rush = enterAtOnce(customers, sale);
         var admitted = rush.withOutcome("ADMITTED");

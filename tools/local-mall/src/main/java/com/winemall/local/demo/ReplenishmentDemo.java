@@ -152,7 +152,7 @@ public final class ReplenishmentDemo extends Demo {
                 "backorder emails are sent",
                 "backorder customers with the right emails",
                 BACKORDERS,
-                () -> payersReceived(backorders, "ORDER_PAID", "QUEUE_JOINED"));
+                () -> payersReceived(backorders, "ORDER_PAID", "WAIT_STARTED"));
         await(
                 "the ad manager gets a back-in-stock email",
                 () -> sent(adManager).contains("AD_RESUMPTION"));

@@ -45,7 +45,7 @@ record SampleOrder(UUID id, UUID customer, List<UUID> wines) {
     String orderCompleted() {
         return """
         {"orderId":"%s","version":2,"customerId":"%s","lines":%s,"subtotal":%4$s,
-        "discount":0,"total":%4$s,"servedFromQueue":false,"paymentDueAt":"%5$s"}
+        "discount":0,"total":%4$s,"reservedAfterWait":false,"paymentDueAt":"%5$s"}
         """
                 .formatted(id, customer, pricedLines(), total(), deadline());
     }

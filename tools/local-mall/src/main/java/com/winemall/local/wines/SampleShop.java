@@ -147,7 +147,7 @@ public final class SampleShop {
                         wine,
                         "quantity",
                         RELEASE_BOTTLES,
-                        "waitingLine",
+                        "hasWaitlist",
                         true,
                         "story",
                         Map.of("text", RELEASE_STORY, "picture", uploadPicture()),

@@ -180,7 +180,7 @@ local function reply_again(arrival, asked, own)
     return answer(arrival, 'duplicates', 'KEY_REUSED')
   end
   if #filter(own, function(it) return waits(it) and with_item(asked, it.item) end) == #asked then
-    return answer(arrival, 'duplicates', 'WAITING', positions(own))
+    return answer(arrival, 'duplicates', 'WAITLISTED', positions(own))
   end
   if #before > 0 then
     if not asks_the_same(arrival, asked, before) or not (is_same or #filter(live, waits) == 0) then
@@ -313,7 +313,7 @@ local function chance_of(arrival, line)
   end
   -- People of an earlier wave take part in the lottery of the next one, like all others. So do the units that
   -- come back meanwhile, if lots of that wave have lost.
-  if is_next_lottery_open and (not fits or number(of(item, 'queueEnds')) == next_wave - window) then
+  if is_next_lottery_open and (not fits or number(of(item, 'waitlistEnds')) == next_wave - window) then
     return 'LOT', next_wave
   end
   if fits then
@@ -356,7 +356,7 @@ local function give_places(arrival, own, granted, to_waitlist)
       limit_waitlist(line)
     end
     save(person, it)
-    enqueue(person, it)
+    add_to_waitlist(person, it)
     it.change, it.position = 'JOINED', waitlist_length(it.item)
     table.insert(admissions, it)
   end
@@ -389,7 +389,7 @@ local function decide_lines(arrival, asked, own)
     return answer(arrival, nil, 'PAUSED')
   end
   if #granted + #to_waitlist == 0 then
-    return is_waiting and answer(arrival, 'duplicates', 'WAITING', positions(own))
+    return is_waiting and answer(arrival, 'duplicates', 'WAITLISTED', positions(own))
       or answer(arrival, 'soldOut', 'SOLD_OUT')
   end
   return #granted > 0 and reply_below_minimum(arrival, own, now)
@@ -453,7 +453,7 @@ local function dismiss_next_of_wave(item)
   if person then
     table.insert(entries_of_draw, dismiss(writer, person, admission_of(person, item)))
   else
-    set(of(item, 'queueUnits'), false)
+    set(of(item, 'waitlistUnits'), false)
   end
 end
 

@@ -114,12 +114,12 @@ local function waitlist_head(item, limit)
   return people
 end
 
-local function enqueue(person, admission)
+local function add_to_waitlist(person, admission)
   local item = admission.item
   waitlist_lengths[item] = waitlist_length(item) + redis.call('ZADD', WAITLIST, score(item, admission.ticket), of(item, person))
 end
 
-local function dequeue(person, item)
+local function remove_from_waitlist(person, item)
   waitlist_lengths[item] = waitlist_length(item) - redis.call('ZREM', WAITLIST, of(item, person))
 end
 
@@ -160,17 +160,17 @@ end
 -- opens. Their arrivals carry these limits, so that a rebuild finds them.
 local function limit_waitlist(line)
   if line.waitlist_units then
-    set(of(line.item, 'queueUnits'), line.waitlist_units)
+    set(of(line.item, 'waitlistUnits'), line.waitlist_units)
   end
   if line.waitlist_ends then
-    set(of(line.item, 'queueEnds'), line.waitlist_ends)
+    set(of(line.item, 'waitlistEnds'), line.waitlist_ends)
   end
 end
 
 -- Returns an item whose limited waitlist is over at this time.
 local function item_with_waitlist_over(at)
   for _, item in ipairs(items()) do
-    if field(of(item, 'queueUnits')) and number(of(item, 'queueEnds')) <= at then
+    if field(of(item, 'waitlistUnits')) and number(of(item, 'waitlistEnds')) <= at then
       return item
     end
   end
@@ -363,7 +363,7 @@ end
 
 local function leave_waitlists(writer, person, admissions)
   for _, admission in ipairs(admissions) do
-    dequeue(person, admission.item)
+    remove_from_waitlist(person, admission.item)
     admission.change = 'LEFT'
   end
   local entry = append(writer, person, admissions)
@@ -380,7 +380,7 @@ local function dismiss(writer, person, admission)
 end
 
 local function free_for_waitlist(item)
-  local units = tonumber(field(of(item, 'queueUnits')))
+  local units = tonumber(field(of(item, 'waitlistUnits')))
   return number(of(item, 'free')) - (units and math.max(0, number(of(item, 'quantity')) - units) or 0)
 end
 
@@ -405,7 +405,7 @@ local function serve_waitlists(writer, limit)
       if leaves then
         entries[#entries + 1] = dismiss(writer, person, admission)
       else
-        dequeue(person, item)
+        remove_from_waitlist(person, item)
         admission.quantity = quantity
         admit(person, { admission })
         entries[#entries + 1] = append(writer, person, { admission })

@@ -13,7 +13,7 @@ for i = 1, #ARGV, 12 do
   end
   save(person, admission)
   if admission.state == 'W' then
-    enqueue(person, admission)
+    add_to_waitlist(person, admission)
   else
     save_answer(person, admission)
     add(of(item, admission.state == 'S' and 'sold' or 'held'), quantity - given_back)

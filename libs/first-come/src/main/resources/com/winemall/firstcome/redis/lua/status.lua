@@ -30,7 +30,7 @@ if shown then
   return { #items() == 1 and 'SAME' or 'PART', waitlists, pack(shown) }
 end
 if waitlists ~= '' then
-  return { 'WAITING', waitlists }
+  return { 'WAITLISTED', waitlists }
 end
 if has_bought then
   return { 'OLDER' }

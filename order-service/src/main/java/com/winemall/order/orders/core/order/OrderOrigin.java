@@ -17,27 +17,6 @@ public enum OrderOrigin {
     /// The customer's lot won in a ballot, or was the next one when units came back.
     BALLOT;
 
-    /// Reads what [#toString] writes.
-    ///
-    /// @throws IllegalArgumentException for any other text
-    public static OrderOrigin of(String text) {
-        for (var origin : values()) {
-            if (origin.toString().equals(text)) {
-                return origin;
-            }
-        }
-        throw new IllegalArgumentException("unknown origin " + text);
-    }
-
-    /// Returns the name in the column `origin`. Use it instead of `name()`.
-    @Override
-    public String toString() {
-        return switch (this) {
-            case WAITLIST -> "QUEUE";
-            case CHECKOUT, STAFF, ADMISSION, SHARE, ALLOCATION_REQUEST, BALLOT -> name();
-        };
-    }
-
     /// Returns whether the order may be placed while the customer is offline, which gives it the
     /// longer payment window.
     public boolean isUnattended() {

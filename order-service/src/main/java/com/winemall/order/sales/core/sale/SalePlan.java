@@ -2,7 +2,6 @@ package com.winemall.order.sales.core.sale;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.ProductId;
 import com.winemall.settings.OfferedMethod;
 import java.time.Duration;
@@ -46,7 +45,7 @@ public record SalePlan(
         Instant startsAt,
         Instant endsAt,
         int perCustomer,
-        @JsonProperty("waitingLine") boolean hasWaitlist,
+        boolean hasWaitlist,
         @Nullable Integer arrivalsPerSecond,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Tier> tiers,
         @Nullable Duration paymentWindow,

@@ -9,14 +9,14 @@ type Props = {
   text?: Record<"leave" | "leaveTitle" | "leaveDetail" | "stay", string>;
 };
 
-/** The button with which a customer leaves a queue, a waiting room or a lottery. */
-export function LeaveQueue({ place, reload, text = messages.queue }: Props) {
+/** The button with which a customer leaves a waitlist, a waiting room or a lottery. */
+export function LeaveButton({ place, reload, text = messages.waitlist }: Props) {
   const leave = async () => {
     try {
       await call("DELETE", place);
     } catch (error) {
       // The customer left in another tab, or was served just now.
-      if (!isRefusal(error, "NOT_IN_QUEUE")) throw error;
+      if (!isRefusal(error, "NOT_WAITING")) throw error;
     }
     await reload();
   };

@@ -2,7 +2,7 @@ import { messages } from "../../messages";
 import type { Entry, Sale } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { duration, ordinalEnding, secondsOf } from "../../common/format";
-import { LeaveQueue } from "../LeaveQueue";
+import { LeaveButton } from "../LeaveButton";
 import { StatusPanel } from "../StatusPanel";
 import { Unpaid } from "./parts";
 
@@ -30,7 +30,7 @@ export function WaitingRoom(props: {
       )}
       <p class="soft">{text.placeIsKept}</p>
       <div class="row">
-        <LeaveQueue
+        <LeaveButton
           place={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
           reload={props.reload}
         />
@@ -46,22 +46,22 @@ type WaitlistProps = {
   reload: () => Promise<unknown>;
 };
 
-export function Waiting({ sale, position, reload, pack }: WaitlistProps) {
+export function Waitlisted({ sale, position, reload, pack }: WaitlistProps) {
   const text = messages.release;
   return (
-    <StatusPanel title={text.inLine({ count: sale.quantity, pack })}>
+    <StatusPanel title={text.waitlisted({ count: sale.quantity, pack })}>
       <p class="number">
         {position}
         <small>{ordinalEnding(position)}</small>
       </p>
       <Unpaid sale={sale} />
       <p class="soft">
-        {text.inLineDetail}{" "}
+        {text.waitlistedDetail}{" "}
         {sale.paymentWindow &&
           text.timeToPay({ window: duration(secondsOf(sale.paymentWindow)) })}
       </p>
       <div class="row">
-        <LeaveQueue
+        <LeaveButton
           place={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
           reload={reload}
         />
