@@ -3847,7 +3847,7 @@ paths:
 
         **Multiple wines.** Any sale accepts 1 to 12 `items` instead of `productId`, `quantity` and `price`. They share its name, schedule, tiers, safeguards and payment methods. An item's `tiers` has one element per sale tier, and omitted limits default to the sale's. `minimumBottles` (up to 999) is the minimum order size. A wine with insufficient stock does not block the others, and joins when its stock arrives.
 
-        **Ballots** require `ballot`, and do not support tiers, waitlists, waiting rooms, pausing or allocation requests. The schedule must satisfy `startsAt` < `entriesUntil` ≤ `listClosesAt` < `drawAt` < `endsAt`, with entries open for at most eight weeks. By default, the list closes at `entriesUntil`, a customer can win every wine, and the randomness beacon is used if configured. The beacon proves fairness only to entrants who see the list before `drawAt`, so allow at least an hour after `listClosesAt`. `usesBeacon` fails with 400 if the server cannot verify a known beacon round.
+        **Ballots** require `ballot`, and do not support tiers, waitlists, entry queues, pausing or allocation requests. The schedule must satisfy `startsAt` < `entriesUntil` ≤ `listClosesAt` < `drawAt` < `endsAt`, with entries open for at most eight weeks. By default, the list closes at `entriesUntil`, a customer can win every wine, and the randomness beacon is used if configured. The beacon proves fairness only to entrants who see the list before `drawAt`, so allow at least an hour after `listClosesAt`. `usesBeacon` fails with 400 if the server cannot verify a known beacon round.
 
         **Allocations** (`kind: "ALLOCATION"`) let listed customers order their shares until `endsAt`. Offers are sent once a wine's stock is fully reserved, and again for each further wine. Each customer gets one offer and one reminder. Offers include `message` (up to 2,000 characters). `leftover.to` is `SALE` (the default), `RELEASE` or `STAFF`.
 
@@ -4805,7 +4805,7 @@ paths:
 
         - 201 `ADMITTED`, with `Location`: order `orderId` was placed, and `number` is the admission number, starting at 1. If the order ends unpaid, the customer can enter again.
         - 202 `WAITLISTED`: the customer is on the waitlist at `position`. Each released unit goes to the first customer in line, who is emailed and must pay within `paymentWindow`.
-        - 202 `QUEUED`, with `Retry-After`: the customer is in the waiting room. Retry after `retryAfter` seconds, with `ticket` in the `Queue-Ticket` header.
+        - 202 `QUEUED`, with `Retry-After`: the customer is in the entry queue. Retry after `retryAfter` seconds, with `ticket` in the `Queue-Ticket` header.
         - 202 `IN_LOTTERY`, only if `lotteryWindow` exceeds one second: retry at `drawAt` with the same `Idempotency-Key` for the result. A losing entry gets `WAITLISTED`, even without `hasWaitlist`. It gets `SOLD_OUT` if it requests more than can become available, or `IN_LOTTERY` if the next tier's lottery is already open.
 
         Entries are all-or-nothing by default. With `acceptsFewer: true`, the customer gets whatever is available at their turn, including in a lottery or on the waitlist. A retry with the same `Idempotency-Key` keeps its place until the sale ends.
@@ -4839,7 +4839,7 @@ paths:
         schema:
           type: string
           format: uuid
-      - description: The waiting room ticket from a previous `QUEUED` response.
+      - description: The entry queue ticket from a previous `QUEUED` response.
         in: header
         name: Queue-Ticket
         required: false
@@ -4911,7 +4911,7 @@ paths:
   /api/sales/{id}/entries/me:
     delete:
       description: |-
-        Leaves the sale's waitlist, waiting room or lottery. A ballot entry can be withdrawn until `entriesUntil`, and the withdrawal is confirmed by email. For an allocation, this declines the offer: the customer gets no reminder, but keeps the share until the allocation ends.
+        Leaves the sale's waitlist, entry queue or lottery. A ballot entry can be withdrawn until `entriesUntil`, and the withdrawal is confirmed by email. For an allocation, this declines the offer: the customer gets no reminder, but keeps the share until the allocation ends.
 
         **Roles:** `CUSTOMER`.
 
@@ -20408,7 +20408,7 @@ components:
         outcome:
           type: string
           description: "The entry status. `ADMITTED`: an order was placed. `WAITLISTED`:\
-            \ on the waitlist. `QUEUED`: in the waiting room. `IN_LOTTERY`: awaiting\
+            \ on the waitlist. `QUEUED`: in the entry queue. `IN_LOTTERY`: awaiting\
             \ the draw."
           enum:
           - ADMITTED
@@ -20418,7 +20418,7 @@ components:
         position:
           type: integer
           format: int64
-          description: The position on the waitlist or in the waiting room.
+          description: The position on the waitlist or in the entry queue.
         receipt:
           type: string
           description: The signed proof of the admission and its number.
@@ -20428,7 +20428,7 @@ components:
           description: "The delay before retrying, in seconds."
         ticket:
           type: string
-          description: "The waiting room ticket, to send in the `Queue-Ticket` header\
+          description: "The entry queue ticket, to send in the `Queue-Ticket` header\
             \ when retrying."
       required:
       - outcome
@@ -20441,7 +20441,7 @@ components:
           - integer
           - "null"
           format: int32
-          description: "The waiting room's admission rate, in customers per second,\
+          description: "The entry queue's admission rate, in customers per second,\
             \ or 0 for no limit; null resets it to the default."
         ballot:
           $ref: "#/components/schemas/BallotForm"
@@ -20619,7 +20619,7 @@ components:
         arrivalsPerSecond:
           type: integer
           format: int32
-          description: "The waiting room's admission rate, in customers per second,\
+          description: "The entry queue's admission rate, in customers per second,\
             \ or 0 for no limit; defaults to 2,000."
         available:
           type: integer
@@ -23618,7 +23618,7 @@ components:
         arrivalsPerSecond:
           type: integer
           format: int32
-          description: "The waiting room's admission rate, in customers per second,\
+          description: "The entry queue's admission rate, in customers per second,\
             \ or 0 for no limit; defaults to 2,000."
           maximum: 1000000
           minimum: 0

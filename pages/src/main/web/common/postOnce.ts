@@ -31,7 +31,7 @@ export const payOnce: Post = (path, body) =>
 /**
  * Like [postOnce], for an entry to a release or the claim of a coupon. The request is sent over the
  * page's WebSocket if that is connected.
- * @param ticket the ticket that the waiting room gave to the customer
+ * @param ticket the ticket that the entry queue gave to the customer
  */
 export const enterOnce: Post<string> = (path, body, ticket) =>
   once(path, body, async (key) => {

@@ -9,7 +9,7 @@ type Props = {
   text?: Record<"leave" | "leaveTitle" | "leaveDetail" | "stay", string>;
 };
 
-/** The button with which a customer leaves a waitlist, a waiting room or a lottery. */
+/** The button with which a customer leaves a waitlist, an entry queue or a lottery. */
 export function LeaveButton({ place, reload, text = messages.waitlist }: Props) {
   const leave = async () => {
     try {

@@ -71,4 +71,4 @@ export { ReleaseBox } from "./wine/ReleaseBox";
 export { SoldOutBox } from "./wine/SoldOutBox";
 export { Reminder } from "./release/Reminder";
 export { Invitation } from "./release/Invitation";
-export { Waitlisted, WaitingRoom } from "./release/waiting";
+export { Waitlisted, EntryQueue } from "./release/waiting";

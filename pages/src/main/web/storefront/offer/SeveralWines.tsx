@@ -13,7 +13,7 @@ import { UnderWay } from "../order/UnderWay";
 import { mayHavePlace } from "../places";
 import { InLottery, LotReceipt } from "../release/InLottery";
 import { Cancelled, Checklist, LotteryRules } from "../release/parts";
-import { WaitingRoom } from "../release/waiting";
+import { EntryQueue } from "../release/waiting";
 import { ReceiptCheck } from "../release/ReceiptCheck";
 import { useEntry } from "../release/useEntry";
 import { StatusPanel } from "../StatusPanel";
@@ -112,7 +112,7 @@ function Status({ sale, opening, own: { entry, reload }, RemindMe }: Props) {
   if (sale.cancellationMessage) return <Cancelled words={sale.cancellationMessage} />;
   if (sale.status === "CLOSED") return <StatusPanel title={words.closed} settled />;
   if (entry?.outcome === "QUEUED")
-    return <WaitingRoom sale={sale} entry={entry} reload={reload} />;
+    return <EntryQueue sale={sale} entry={entry} reload={reload} />;
   if (sale.status === "PAUSED") return <UnderWay {...words.paused} />;
   if (entry?.outcome === "IN_LOTTERY")
     return <InLottery sale={sale.id} entry={entry} reload={reload} />;

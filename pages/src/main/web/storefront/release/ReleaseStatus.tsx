@@ -28,7 +28,7 @@ const Choice = laterPart((later) => later.Choice);
 const InLottery = laterPart((later) => later.InLottery);
 const LotReceipt = laterPart((later) => later.LotReceipt);
 const Waitlisted = laterPart((later) => later.Waitlisted);
-const WaitingRoom = laterPart((later) => later.WaitingRoom);
+const EntryQueue = laterPart((later) => later.EntryQueue);
 
 type Props = { sale: Sale; wine: Wine; reload: () => Promise<void> };
 
@@ -98,7 +98,7 @@ function Status({
     return <StatusPanel title={text.closed} settled />;
   }
   if (entry?.outcome === "QUEUED")
-    return <WaitingRoom pack={wine.packSize} sale={sale} entry={entry} reload={reload} />;
+    return <EntryQueue pack={wine.packSize} sale={sale} entry={entry} reload={reload} />;
   if (entry?.outcome === "WAITLISTED") {
     return <Waitlisted pack={wine.packSize} sale={sale} position={entry.position} reload={reload} />;
   }

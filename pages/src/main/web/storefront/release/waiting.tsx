@@ -6,7 +6,7 @@ import { LeaveButton } from "../LeaveButton";
 import { StatusPanel } from "../StatusPanel";
 import { Unpaid } from "./parts";
 
-export function WaitingRoom(props: {
+export function EntryQueue(props: {
   /** Is absent for a release of several wines. */
   pack?: number;
   sale: Sale;
@@ -14,7 +14,7 @@ export function WaitingRoom(props: {
   reload: () => Promise<unknown>;
 }) {
   const { sale, entry } = props;
-  const text = messages.release.waitingRoom;
+  const text = messages.release.entryQueue;
   return (
     <StatusPanel title={text.title}>
       <p class="number">

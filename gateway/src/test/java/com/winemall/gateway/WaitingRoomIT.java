@@ -48,7 +48,7 @@ class WaitingRoomIT {
         while (queue.tryAdmit()) {
             // Takes all tokens.
         }
-        var first = held(Client.of(port), "queue=");
+        var first = held(Client.of(port), "waiting-room=");
         queue.advance(Duration.ofSeconds(2), 0);
         assertThat(first.join().status()).isEqualTo(503);
     }
@@ -79,7 +79,7 @@ class WaitingRoomIT {
         assertThat(page.header("Refresh")).isEqualTo("1; url=/login?from=email");
         assertThat(page.header("Retry-After")).isEqualTo("1");
         assertThat(page.header("Cache-Control")).isEqualTo("no-store");
-        assertThat(page.header("Set-Cookie")).startsWith("queue=").contains("HttpOnly");
+        assertThat(page.header("Set-Cookie")).startsWith("waiting-room=").contains("HttpOnly");
         assertThat(page.body())
                 .contains("People ahead of you <strong>1</strong>", "<progress")
                 .doesNotContain("<script", "/assets/")
@@ -140,7 +140,7 @@ class WaitingRoomIT {
         var tickets = IntStream.range(0, 200).mapToObj(_ -> cookieOf(script.get(PAGE)));
 
         assertThat(tickets.anyMatch(String::isEmpty)).isTrue();
-        assertThat(cookieOf(Client.of(port).get(PAGE))).startsWith("queue=");
+        assertThat(cookieOf(Client.of(port).get(PAGE))).startsWith("waiting-room=");
     }
 
     @Test
@@ -149,7 +149,7 @@ class WaitingRoomIT {
         var ticket = cookieOf(owner.get(PAGE));
 
         var shared = Client.of(port).get(PAGE, "Cookie", ticket);
-        var forged = owner.get(PAGE, "Cookie", ticket.replace("queue=A", "queue=_"));
+        var forged = owner.get(PAGE, "Cookie", ticket.replace("waiting-room=A", "waiting-room=_"));
         var forgedToken = owner.get(PAGE, "Cookie", "access=forged");
 
         assertThat(shared.body()).contains("<strong>2</strong>");

@@ -5,7 +5,7 @@
 create table pool (
     pool_id uuid primary key,
     has_waitlist boolean not null,
-    -- The arrivals that the waiting room lets in each second; 0 if there is no waiting room.
+    -- The arrivals that the entry queue lets in each second; 0 if there is no entry queue.
     rate integer not null,
     opens_at timestamptz not null,
     closes_at timestamptz,

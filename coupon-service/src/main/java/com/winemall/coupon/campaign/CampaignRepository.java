@@ -27,7 +27,7 @@ public class CampaignRepository {
 
     private static final int COUPONS_EACH = 1;
 
-    private static final int NO_WAITING_ROOM = 0;
+    private static final int NO_ENTRY_QUEUE = 0;
 
     private static final Sort NEWEST_FIRST = Sort.by(Sort.Direction.DESC, "createdAt", "id");
 
@@ -62,7 +62,7 @@ public class CampaignRepository {
                         campaign.quantity(),
                         COUPONS_EACH,
                         true,
-                        NO_WAITING_ROOM,
+                        NO_ENTRY_QUEUE,
                         Objects.requireNonNullElse(campaign.validFrom(), Instant.EPOCH),
                         campaign.validUntil()));
         return campaign.withLotteryHash(lottery.hash());

@@ -95,7 +95,7 @@ public class ClaimService {
                     AdmissionResult.TooMany _,
                     AdmissionResult.BelowMinimum _,
                     AdmissionResult.KeyReused _,
-                    AdmissionResult.InWaitingRoom _,
+                    AdmissionResult.Queued _,
                     AdmissionResult.InLottery _,
                     AdmissionResult.UnknownTicket _ ->
                     throw new IllegalStateException(
@@ -112,7 +112,7 @@ public class ClaimService {
             case AdmissionStatus.NotEntered _ -> unlessUnknown(campaignId);
             case AdmissionResult.NotReady _, AdmissionResult.InLottery _ ->
                     Optional.of(undecided(campaignId));
-            case AdmissionResult.InWaitingRoom _ ->
+            case AdmissionResult.Queued _ ->
                     throw new IllegalStateException(
                             "unexpected claim status for campaign " + campaignId);
         };

@@ -2,7 +2,7 @@ package com.winemall.gateway.crowd;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.winemall.gateway.crowd.EntryQueue.Waiting;
+import com.winemall.gateway.crowd.EntryBatchQueue.Waiting;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.gateway.crowd;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.winemall.gateway.crowd.EntryQueue.Waiting;
+import com.winemall.gateway.crowd.EntryBatchQueue.Waiting;
 import com.winemall.gateway.routing.ServiceClient;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;

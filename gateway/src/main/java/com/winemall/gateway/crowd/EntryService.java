@@ -6,7 +6,7 @@ import com.winemall.gateway.access.Authenticator;
 import com.winemall.gateway.access.Identity;
 import com.winemall.gateway.access.RateLimiter;
 import com.winemall.gateway.access.RateLimiter.Permit;
-import com.winemall.gateway.crowd.EntryQueue.Waiting;
+import com.winemall.gateway.crowd.EntryBatchQueue.Waiting;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.GatewayProblem;
 import com.winemall.gateway.server.ProblemWriter;
@@ -39,7 +39,7 @@ class EntryService {
     private static final int WAITING_PER_ADDRESS = 2_000;
     private static final int WAITING_PER_USER = 20;
 
-    private final Map<PoolKind, EntryQueue> queues = new EnumMap<>(PoolKind.class);
+    private final Map<PoolKind, EntryBatchQueue> queues = new EnumMap<>(PoolKind.class);
     private final Map<PoolKind, Quota> places = new EnumMap<>(PoolKind.class);
     private final Authenticator authenticator;
     private final RateLimiter limits;
@@ -59,7 +59,7 @@ class EntryService {
         this.problems = problems;
         this.load = load;
         for (var kind : PoolKind.values()) {
-            queues.put(kind, new EntryQueue(kind, batches, clock));
+            queues.put(kind, new EntryBatchQueue(kind, batches, clock));
             places.put(
                     kind,
                     quotas.create(
@@ -189,11 +189,11 @@ class EntryService {
 
     @PostConstruct
     void start() {
-        queues.values().forEach(EntryQueue::start);
+        queues.values().forEach(EntryBatchQueue::start);
     }
 
     @PreDestroy
     void stop() {
-        queues.values().forEach(EntryQueue::stop);
+        queues.values().forEach(EntryBatchQueue::stop);
     }
 }

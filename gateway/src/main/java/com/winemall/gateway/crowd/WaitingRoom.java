@@ -174,7 +174,7 @@ public class WaitingRoom {
     }
 
     private static String cookieName(NettyExchange exchange) {
-        return exchange.isHttps() ? "__Host-queue" : "queue";
+        return exchange.isHttps() ? "__Host-waiting-room" : "waiting-room";
     }
 
     private static Client clientOf(NettyExchange exchange) {

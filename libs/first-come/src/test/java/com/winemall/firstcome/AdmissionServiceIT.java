@@ -1001,7 +1001,7 @@ class AdmissionServiceIT {
 
     @Test
     @Tag("nightly")
-    void arrivals_above_the_rate_get_a_ticket_of_the_waiting_room() {
+    void arrivals_above_the_rate_get_a_ticket_of_the_entry_queue() {
         int rate = 10;
         var terms = terms(1_000);
         var pool =
@@ -1013,11 +1013,11 @@ class AdmissionServiceIT {
         int seconds = (int) Duration.ofNanos(System.nanoTime() - start).toSeconds() + 1;
 
         assertThat(admissions(told).size()).isBetween(rate, rate * (1 + seconds));
-        var last = (AdmissionResult.InWaitingRoom) told.getLast();
+        var last = (AdmissionResult.Queued) told.getLast();
         assertThat(last.position()).isBetween(1L, 50L);
         assertThat(last.retryAfter()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(6));
         var reload =
-                (AdmissionResult.InWaitingRoom) decide(service, pool, arrival(crowd.getLast()));
+                (AdmissionResult.Queued) decide(service, pool, arrival(crowd.getLast()));
         assertThat(reload.ticket()).isEqualTo(last.ticket());
         assertThat(reload.position()).isLessThanOrEqualTo(last.position());
         assertThat(decide(service, pool, returning(crowd.getLast(), "forged")))
@@ -1035,7 +1035,7 @@ class AdmissionServiceIT {
     /// Positions only fall as time passes, so those who came later are asked first.
     @Test
     @Tag("nightly")
-    void the_waiting_room_keeps_the_order_of_arrival() {
+    void the_entry_queue_keeps_the_order_of_arrival() {
         var terms = terms(100);
         var pool = open(new PoolTerms(terms.poolId(), 100, 1, false, 1, terms.opensAt(), null));
         var crowd = people(90);
@@ -1048,14 +1048,14 @@ class AdmissionServiceIT {
         var positions =
                 Stream.concat(Stream.of(latecomer), crowd.reversed().stream().limit(30))
                         .map(person -> decide(service, pool, arrival(person)))
-                        .map(answer -> ((AdmissionResult.InWaitingRoom) answer).position())
+                        .map(answer -> ((AdmissionResult.Queued) answer).position())
                         .toList();
 
         assertThat(positions.reversed()).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
-    void the_waiting_room_is_empty_without_a_rush() {
+    void the_entry_queue_is_empty_without_a_rush() {
         var terms = terms(100);
         var pool = open(new PoolTerms(terms.poolId(), 100, 1, false, 50, terms.opensAt(), null));
 

@@ -85,12 +85,12 @@ class AdvancedClockIT {
     }
 
     @Test
-    void the_turns_of_the_waiting_room_come_as_the_clock_advances() {
+    void the_turns_of_the_entry_queue_come_as_the_clock_advances() {
         open(1);
         clock.advanceTo(opening);
         var crowd = people(100);
         service.attempt(pool, crowd.stream().map(TestPools::arrival).toList());
-        var last = (AdmissionResult.InWaitingRoom) enter(crowd.getLast());
+        var last = (AdmissionResult.Queued) enter(crowd.getLast());
         assertThat(last.retryAfter()).isGreaterThan(Duration.ofMinutes(1));
 
         clock.advance(last.retryAfter().plusSeconds(2));

@@ -429,10 +429,10 @@ class ReleaseSaleIT {
         assertThat(statistic(sale, "cancelled")).isEqualTo(1);
     }
 
-    // The waiting room.
+    // The entry queue.
 
     @Test
-    void arrivals_above_the_rate_get_a_ticket_of_the_waiting_room() {
+    void arrivals_above_the_rate_get_a_ticket_of_the_entry_queue() {
         var sale = openedInRedis(plan().quantity(10).arrivalsPerSecond(1));
         var guests = Stream.generate(this::newGuest).limit(6).toList();
 

@@ -577,7 +577,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void the_waiting_room_admits_without_a_click() {
+    void the_entry_queue_admits_without_a_click() {
         logIn();
         var crowd = shop.newShoppers(20);
         var release = openRelease(Map.of("arrivalsPerSecond", 1));

@@ -267,7 +267,7 @@ public class AdmissionService {
         }
         return switch (reply.text(0)) {
             case "WAITLISTED" -> new AdmissionResult.Waitlisted(reply.positions(1), true);
-            case "QUEUED" -> inWaitingRoom(reply);
+            case "QUEUED" -> queued(reply);
             case "SAME" -> admitted(reply, person, true);
             case "PART" -> whole(reply.admission(2, person), reply.positions(1));
             case IN_LOTTERY -> storedLot(poolId, person).orElseGet(AdmissionResult.NotReady::new);
@@ -282,7 +282,7 @@ public class AdmissionService {
         };
     }
 
-    /// Takes the person out of the waitlists, the waiting room and the lottery. A person who was
+    /// Takes the person out of the waitlists, the entry queue and the lottery. A person who was
     /// admitted in the same moment stays admitted.
     public LeaveResult leave(UUID poolId, UUID person) {
         return leave(poolId, person, null);
@@ -334,7 +334,7 @@ public class AdmissionService {
             case "ADMITTED_EARLY" -> admitted(reply, person, false);
             case "JOINED_EARLY" -> new AdmissionResult.Waitlisted(reply.positions(1), false);
             case "WAITLISTED" -> new AdmissionResult.Waitlisted(reply.positions(1), true);
-            case "QUEUED" -> inWaitingRoom(reply);
+            case "QUEUED" -> queued(reply);
             case "SAME" -> admitted(reply, person, true);
             case "ALREADY" -> new AdmissionResult.AlreadyIn(reply.admission(1, person));
 
@@ -410,8 +410,8 @@ public class AdmissionService {
                 .map(AdmissionResult.InLottery::new);
     }
 
-    private static AdmissionResult.InWaitingRoom inWaitingRoom(ScriptReply reply) {
-        return new AdmissionResult.InWaitingRoom(
+    private static AdmissionResult.Queued queued(ScriptReply reply) {
+        return new AdmissionResult.Queued(
                 reply.number(1), reply.text(2), Duration.ofSeconds(reply.number(3)));
     }
 

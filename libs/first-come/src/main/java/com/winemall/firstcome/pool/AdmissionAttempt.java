@@ -12,7 +12,7 @@ public sealed interface AdmissionAttempt {
     record Again(Duration after, Wait waitsFor) implements AdmissionAttempt {}
 
     enum Wait {
-        /// Its turn in the waiting room, or a write or a rebuild in progress. The arrival keeps its
+        /// Its turn in the entry queue, or a write or a rebuild in progress. The arrival keeps its
         /// time.
         TURN,
         /// The opening, which is at most a second away. The person has a lot, and asks for its

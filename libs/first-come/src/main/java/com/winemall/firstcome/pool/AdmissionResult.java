@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The result of a request for units. Sales respond differently to nearly every case. Coupon
-/// campaigns have no waiting room and no quantity, so some of the cases cannot occur for them.
+/// campaigns have no entry queue and no quantity, so some of the cases cannot occur for them.
 public sealed interface AdmissionResult {
 
     /// The person has the units.
@@ -39,13 +39,13 @@ public sealed interface AdmissionResult {
         }
     }
 
-    /// The arrival rate exceeds the pool's limit, so the person is in the virtual waiting room and
+    /// The arrival rate exceeds the pool's limit, so the person is in the entry queue and
     /// must retry.
     ///
-    /// @param position the 1-based position in the waiting room
+    /// @param position the 1-based position in the entry queue
     /// @param ticket the ticket to send with the retry
     /// @param retryAfter the retry delay, in whole seconds
-    record InWaitingRoom(long position, String ticket, Duration retryAfter)
+    record Queued(long position, String ticket, Duration retryAfter)
             implements AdmissionResult, AdmissionStatus {}
 
     /// The person came before the opening, and takes part in its [Lottery]. The same request gets
@@ -72,7 +72,7 @@ public sealed interface AdmissionResult {
     /// The idempotency key was already used for a different quantity.
     record KeyReused() implements AdmissionResult {}
 
-    /// The waiting room has not issued this ticket.
+    /// The entry queue has not issued this ticket.
     record UnknownTicket() implements AdmissionResult {}
 
     /// The result is not known yet: Redis is being rebuilt, or a write is in progress. The caller

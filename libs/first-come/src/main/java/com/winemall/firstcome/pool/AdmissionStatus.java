@@ -4,7 +4,7 @@ package com.winemall.firstcome.pool;
 public sealed interface AdmissionStatus
         permits AdmissionResult.Admitted,
                 AdmissionResult.Waitlisted,
-                AdmissionResult.InWaitingRoom,
+                AdmissionResult.Queued,
                 AdmissionResult.InLottery,
                 AdmissionResult.NotReady,
                 AdmissionStatus.NotEntered {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///   a line, because the minimum yields to what the person can get.
 /// @param acceptsFewer whether the person takes the units that are free when the turn comes, if
 ///   these are fewer than asked for. Otherwise the person gets all lines in full, or nothing.
-/// @param ticket the waiting room ticket, if any
+/// @param ticket the entry queue ticket, if any
 /// @param at when the request reached the gateway; null for the current time
 /// @param lotteryWindow how long before an opening arrivals take part in its [Lottery]
 public record Arrival(

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param item the item's 0-based position in the pool
 /// @param perPerson how many units of the item one person may have
 /// @param hasWaitlist whether people may wait for units that are given back
-/// @param rate the rate limit in arrivals per second, above which arrivals get a waiting room
-///   ticket; 0 disables the waiting room
+/// @param rate the rate limit in arrivals per second, above which arrivals get an entry queue
+///   ticket; 0 disables the entry queue
 /// @param opensAt the opening time by the Redis clock
 /// @param closesAt the closing time by the Redis clock; null if only `PoolService.close` closes the
 ///   pool

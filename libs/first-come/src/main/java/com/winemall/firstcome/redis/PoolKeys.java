@@ -13,7 +13,7 @@ public final class PoolKeys {
                     "entries",
                     "ended",
                     "answers",
-                    "room",
+                    "entry-queue",
                     "seconds",
                     "lots",
                     "lot-arrivals",

@@ -82,7 +82,7 @@ public class PoolScriptClient {
     ///
     /// @param watermark the earliest gateway watermark; see [WatermarkTracker#earliest]
     /// @param lots a function that returns a person's lot
-    /// @param ticketSeeds the supplier of the secret from which a script derives its waiting room
+    /// @param ticketSeeds the supplier of the secret from which a script derives its entry queue
     ///   tickets
     public Entered enter(
             UUID poolId,
@@ -164,7 +164,7 @@ public class PoolScriptClient {
         return run(Script.STATUS, poolId, person, lot);
     }
 
-    /// @param item the item position; null for all items, the waiting room and the lottery
+    /// @param item the item position; null for all items, the entry queue and the lottery
     public ScriptReply leave(UUID poolId, UUID person, String lot, @Nullable Integer item) {
         return run(Script.LEAVE, poolId, person, writer, CHUNK, lot, Objects.toString(item, ""));
     }

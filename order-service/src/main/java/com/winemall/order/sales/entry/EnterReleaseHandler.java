@@ -242,7 +242,7 @@ public class EnterReleaseHandler {
             case AdmissionResult.Closed _ -> EntryOutcome.SALE_CLOSED;
             case AdmissionResult.Admitted _,
                     AdmissionResult.Waitlisted _,
-                    AdmissionResult.InWaitingRoom _,
+                    AdmissionResult.Queued _,
                     AdmissionResult.InLottery _,
                     AdmissionResult.TooMany _,
                     AdmissionResult.BelowMinimum _,

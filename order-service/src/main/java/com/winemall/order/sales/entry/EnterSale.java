@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param quantities the units by the id of their item; there is at least one, and none is 0
 /// @param acceptsFewer whether the customer takes fewer units if too few are left
 /// @param key a repeated request with the same key gets the same answer
-/// @param ticket the waiting room ticket
+/// @param ticket the entry queue ticket
 /// @param arrivedAt when the entry arrived at the gateway; null for now
 public record EnterSale(
         Offer offer,

@@ -54,7 +54,7 @@ class EntryController {
     }
 
     /// @param id the sale ID
-    /// @param ticket the waiting room ticket from a previous `QUEUED` response
+    /// @param ticket the entry queue ticket from a previous `QUEUED` response
     @Operation(
             summary = "Enter a sale",
             description =
@@ -67,7 +67,7 @@ class EntryController {
                     - 202 `WAITLISTED`: the customer is on the waitlist at `position`. Each released
                       unit goes to the first customer in line, who is emailed and must pay within
                       `paymentWindow`.
-                    - 202 `QUEUED`, with `Retry-After`: the customer is in the waiting room. Retry
+                    - 202 `QUEUED`, with `Retry-After`: the customer is in the entry queue. Retry
                       after `retryAfter` seconds, with `ticket` in the `Queue-Ticket` header.
                     - 202 `IN_LOTTERY`, only if `lotteryWindow` exceeds one second: retry at
                       `drawAt` with the same `Idempotency-Key` for the result. A losing entry gets
@@ -170,7 +170,7 @@ class EntryController {
             summary = "Withdraw your entry",
             description =
                     """
-                    Leaves the sale's waitlist, waiting room or lottery. A ballot entry can be
+                    Leaves the sale's waitlist, entry queue or lottery. A ballot entry can be
                     withdrawn until `entriesUntil`, and the withdrawal is confirmed by email. For an
                     allocation, this declines the offer: the customer gets no reminder, but keeps
                     the share until the allocation ends.

@@ -39,7 +39,7 @@ class EntryResponseMapper {
                     ResponseEntity.created(URI.create("/api/orders/" + it.admission().reference()))
                             .body(admitted(offer, it));
             case AdmissionResult.Waitlisted it -> ResponseEntity.accepted().body(waitlisted(offer, it));
-            case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) -> {
+            case AdmissionResult.Queued(var position, var ticket, var wait) -> {
                 var view = EntryView.queued(position, ticket, wait);
                 yield ResponseEntity.accepted()
                         .header(HttpHeaders.RETRY_AFTER, String.valueOf(view.retryAfter()))

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /// A customer's entry in a sale.
 ///
 /// @param outcome the entry status. `ADMITTED`: an order was placed. `WAITLISTED`: on the waitlist.
-///   `QUEUED`: in the waiting room. `IN_LOTTERY`: awaiting the draw
+///   `QUEUED`: in the entry queue. `IN_LOTTERY`: awaiting the draw
 /// @param orderId the order ID, once admitted
 /// @param number the admission sequence number, starting at 1
 /// @param receipt the signed proof of the admission and its number
-/// @param position the position on the waitlist or in the waiting room
-/// @param ticket the waiting room ticket, to send in the `Queue-Ticket` header when retrying
+/// @param position the position on the waitlist or in the entry queue
+/// @param ticket the entry queue ticket, to send in the `Queue-Ticket` header when retrying
 /// @param retryAfter the delay before retrying, in seconds
 /// @param drawAt the time from which a retry returns the lottery result
 /// @param lotReceipt the signed proof of entry in the draw
@@ -91,7 +91,7 @@ record EntryView(
         ADMITTED,
         /// The customer is on the waitlist, and waits for a unit to become free.
         WAITLISTED,
-        /// The customer is in the waiting room, because too many entries arrived at once.
+        /// The customer is in the entry queue, because too many entries arrived at once.
         QUEUED,
         /// The customer entered before the opening, and waits for the lottery's draw.
         IN_LOTTERY

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// @param perCustomer the purchase limit per customer, in units; defaults to 1
 /// @param hasWaitlist whether customers can join a waitlist once the release sells out; defaults to
 ///   false
-/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second, or 0 for no
+/// @param arrivalsPerSecond the entry queue's admission rate, in customers per second, or 0 for no
 ///   limit; defaults to 2,000
 /// @param tiers the access tiers, in opening order. Without tiers, the sale opens to all customers
 ///   at once

@@ -47,7 +47,7 @@ class ReleaseActionHandler implements CustomerActionHandler {
             case AdmissionResult.Admitted it -> answers.admitted(offer, it);
 
             case AdmissionResult.Waitlisted it -> answers.waitlisted(offer, it);
-            case AdmissionResult.InWaitingRoom(var position, var ticket, var wait) ->
+            case AdmissionResult.Queued(var position, var ticket, var wait) ->
                     EntryView.queued(position, ticket, wait);
             case AdmissionResult.InLottery(var lot) -> answers.inLottery(offer, lot);
             case AdmissionStatus.NotEntered _ ->
@@ -57,7 +57,7 @@ class ReleaseActionHandler implements CustomerActionHandler {
         };
     }
 
-    /// Leaves the waitlist, the waiting room or the lottery.
+    /// Leaves the waitlist, the entry queue or the lottery.
     @Override
     public void leave(Sale release, Caller caller) {
         requireLeft(admissions.leave(release.id().value(), caller.id().value()));

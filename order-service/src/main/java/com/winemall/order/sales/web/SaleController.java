@@ -127,8 +127,8 @@ class SaleController {
                     size. A wine with insufficient stock does not block the others, and joins when
                     its stock arrives.
 
-                    **Ballots** require `ballot`, and do not support tiers, waitlists, waiting
-                    rooms, pausing or allocation requests. The schedule must satisfy `startsAt` <
+                    **Ballots** require `ballot`, and do not support tiers, waitlists, entry
+                    queues, pausing or allocation requests. The schedule must satisfy `startsAt` <
                     `entriesUntil` ≤ `listClosesAt` < `drawAt` < `endsAt`, with entries open for at
                     most eight weeks. By default, the list closes at `entriesUntil`, a customer can
                     win every wine, and the randomness beacon is used if configured. The beacon

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// @param endsAt when the sale ends
 /// @param perCustomer the purchase limit per customer, in units
 /// @param hasWaitlist whether customers can join a waitlist once the release sells out
-/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second, or 0 for no
+/// @param arrivalsPerSecond the entry queue's admission rate, in customers per second, or 0 for no
 ///   limit; null resets it to the default
 /// @param tiers the access tiers; null opens the sale to all customers at once
 /// @param paymentWindow the payment window for waitlist, ballot, allocation request and

@@ -34,7 +34,7 @@ public interface SaleProblem {
             new Problem("BELOW_MINIMUM", 409, "The order is below the sale's minimum quantity");
     Problem INELIGIBLE = new Problem("INELIGIBLE", 403, "You cannot take part in this sale");
     Problem INVALID_TICKET =
-            new Problem("INVALID_TICKET", 400, "The waiting-room ticket is invalid");
+            new Problem("INVALID_TICKET", 400, "The entry queue ticket is invalid");
     Problem ENTRY_NOT_FOUND =
             new Problem("ENTRY_NOT_FOUND", 404, "You have not entered this sale");
     Problem SALE_NOT_CLOSED =

@@ -226,9 +226,9 @@ local function reply_below_minimum(arrival, own, at)
   return counted < minimum and answer(arrival, nil, 'BELOW_MINIMUM', minimum)
 end
 
--- The waiting room admits one arrival every 1/rate seconds, and up to `rate` at once after a pause.
+-- The entry queue admits one arrival every 1/rate seconds, and up to `rate` at once after a pause.
 -- While others have a slot, a new arrival gets a later one. Returns nothing for a person who may go on.
-local function reply_of_waiting_room(arrival)
+local function reply_of_entry_queue(arrival)
   local person, ticket = arrival.person, arrival.ticket
   local slot = rate ~= '0' and slot_of(person)
   if ticket ~= '' and (not slot or ticket ~= slot.ticket) then
@@ -245,7 +245,7 @@ local function reply_of_waiting_room(arrival)
     if at > clock then
       slot = { at = at, ticket = redis.sha1hex(person .. ticket_seed) }
       set('lastTurn', digits(at))
-      redis.call('HSET', ROOM, person, string.format('%.0f|%s', at, slot.ticket))
+      redis.call('HSET', ENTRY_QUEUE, person, string.format('%.0f|%s', at, slot.ticket))
     end
     if too_many then
       count('queued')
@@ -257,7 +257,7 @@ local function reply_of_waiting_room(arrival)
   if slot and slot.at > clock then
     return { 'SOON', math.ceil((slot.at - clock) / 1000) }
   end
-  redis.call('HDEL', ROOM, person)
+  redis.call('HDEL', ENTRY_QUEUE, person)
 end
 
 local next_lot = first_lot()
@@ -393,7 +393,7 @@ local function decide_lines(arrival, asked, own)
       or answer(arrival, 'soldOut', 'SOLD_OUT')
   end
   return #granted > 0 and reply_below_minimum(arrival, own, now)
-    or not arrival.is_drawn and reply_of_waiting_room(arrival)
+    or not arrival.is_drawn and reply_of_entry_queue(arrival)
     or give_places(arrival, own, granted, to_waitlist)
 end
 

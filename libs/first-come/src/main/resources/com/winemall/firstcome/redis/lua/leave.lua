@@ -1,4 +1,4 @@
--- Takes a person out of the waitlists, the waiting room and the lottery, or only out of the waitlist of one item. The
+-- Takes a person out of the waitlists, the entry queue and the lottery, or only out of the waitlist of one item. The
 -- next one on a waitlist may want less, so it is served.
 local person, writer, limit, lot, only = ARGV[1], ARGV[2], tonumber(ARGV[3]), ARGV[4], tonumber(ARGV[5])
 local state, run = unpack(redis.call('HMGET', POOL, 'state', 'run'))
@@ -23,5 +23,5 @@ if #waiting > 0 then
     table.insert(entries, entry)
   end
 end
-local was_in_room = not only and redis.call('HDEL', ROOM, person) == 1
-return (#entries > 0 or was_in_room) and { 'LEFT', entries } or { 'NOT_ENTERED' }
+local was_queued = not only and redis.call('HDEL', ENTRY_QUEUE, person) == 1
+return (#entries > 0 or was_queued) and { 'LEFT', entries } or { 'NOT_ENTERED' }

@@ -1,14 +1,14 @@
 -- Shared functions. This file precedes each of the other scripts.
 --
 -- All keys of a pool have its id as their hash tag. Every script gets them in this order:
-local POOL, PEOPLE, WAITLIST, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS, LOTS, LOT_ARRIVALS, UNTOLD = unpack(KEYS)
+local POOL, PEOPLE, WAITLIST, ENTRIES, ENDED, ANSWERS, ENTRY_QUEUE, SECONDS, LOTS, LOT_ARRIVALS, UNTOLD = unpack(KEYS)
 -- POOL     hash: state, epoch, run, items, …, and for each item quantity, free, held, sold, withdrawn, …
 -- PEOPLE   hash: person → last admission to an item, as `pack` writes it
 -- WAITLIST sorted set: waiting people by item and ticket
 -- ENTRIES  stream: decisions that PostgreSQL has not stored yet
 -- ENDED    hash: ticket → SOLD or RELEASED, so that each is applied once; 'ticket|back' → the units given back
 -- ANSWERS  hash: 'person|request' → the admission that a repeated request returns
--- ROOM     hash: person → slot in the waiting room, 'time|ticket'
+-- ENTRY_QUEUE     hash: person → slot in the entry queue, 'time|ticket'
 -- SECONDS  hash: 'second:code' → counter
 -- LOTS     sorted set: the lots that have yet to be drawn, by their opening
 -- LOT_ARRIVALS  hash: lot → the arrival that its draw will decide, as JSON
@@ -274,18 +274,18 @@ local function delete(person, admission)
   save(person, admission)
 end
 
--- Clients come back from the waiting room after a whole number of seconds, and their requests need time
+-- Clients come back from the entry queue after a whole number of seconds, and their requests need time
 -- to travel. So they are called early, by up to a second and the travel time, and wait here for the rest:
 -- that keeps their order.
 local TRAVEL = 200000
 local CALLED_AHEAD = 1000000 + TRAVEL
 
 local function slot_of(person)
-  local at, ticket = string.match(redis.call('HGET', ROOM, person) or '', '^(%d+)|(.*)$')
+  local at, ticket = string.match(redis.call('HGET', ENTRY_QUEUE, person) or '', '^(%d+)|(.*)$')
   return at and { at = tonumber(at), ticket = ticket }
 end
 
--- The reply to a person in the waiting room: position, ticket, seconds until the next request.
+-- The reply to a person in the entry queue: position, ticket, seconds until the next request.
 local function queued(slot, at)
   local before = math.ceil((slot.at - CALLED_AHEAD - at) * number('rate') / 1000000)
   local seconds = math.floor((slot.at - TRAVEL - at) / 1000000)
@@ -442,6 +442,6 @@ local function follow_state(state, writer, limit)
   if state ~= 'CLOSED' then
     return serve_waitlists(writer, limit)
   end
-  redis.call('DEL', ROOM)
+  redis.call('DEL', ENTRY_QUEUE)
   return { append_entry(writer, { 'kind', 'CLOSED', 'epoch', field('epoch') }) }
 end

@@ -1,4 +1,4 @@
--- Starts a rebuild with a new epoch; restore.lua, restore_lots.lua and finish.lua follow. The waiting room is
+-- Starts a rebuild with a new epoch; restore.lua, restore_lots.lua and finish.lua follow. The entry queue is
 -- kept, because only Redis has it. The counters of admissions are deleted: PostgreSQL counts them again.
 local next_due, last_turn = field('nextDue') or 0, field('lastTurn') or 0
 redis.call('DEL', PEOPLE, WAITLIST, ENTRIES, ENDED, ANSWERS, LOTS, LOT_ARRIVALS, POOL)

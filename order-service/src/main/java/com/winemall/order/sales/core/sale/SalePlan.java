@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param endsAt when the sale ends
 /// @param perCustomer the purchase limit per customer, counting paid and unpaid units
 /// @param hasWaitlist whether customers can join a waitlist once the release sells out
-/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second, or 0 for no
+/// @param arrivalsPerSecond the entry queue's admission rate, in customers per second, or 0 for no
 ///   limit; defaults to 2,000
 /// @param tiers the access tiers, in opening order. Without tiers, the sale opens to all customers
 ///   at once

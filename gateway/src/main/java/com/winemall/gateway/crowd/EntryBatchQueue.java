@@ -37,9 +37,9 @@ import reactor.core.publisher.Mono;
 ///
 /// The queue's *watermark* is the timestamp of its oldest undecided entry. The service draws a
 /// lottery only when every gateway's watermark has passed the opening time (ADR 53).
-final class EntryQueue {
+final class EntryBatchQueue {
 
-    private static final Logger log = LoggerFactory.getLogger(EntryQueue.class);
+    private static final Logger log = LoggerFactory.getLogger(EntryBatchQueue.class);
 
     /// Backpressure: sending pauses while more batches than this are uncommitted, so a slow
     /// database makes entries wait here, in order.
@@ -83,7 +83,7 @@ final class EntryQueue {
     private final EntryBatchClient batches;
     private final Clock clock;
 
-    EntryQueue(PoolKind kind, EntryBatchClient batches, Clock clock) {
+    EntryBatchQueue(PoolKind kind, EntryBatchClient batches, Clock clock) {
         this.clock = clock;
         this.kind = kind;
         this.batches = batches;

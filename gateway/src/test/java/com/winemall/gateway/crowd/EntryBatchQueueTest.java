@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.gateway.crowd.EntryBatchClient.Outcomes;
-import com.winemall.gateway.crowd.EntryQueue.Waiting;
+import com.winemall.gateway.crowd.EntryBatchQueue.Waiting;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,15 +29,15 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The test plays the service: each batch waits until the test has responded to it.
 @Timeout(60)
-class EntryQueueTest {
+class EntryBatchQueueTest {
 
     private static final EntryOutcome ADMITTED = response(201, "{}");
     private static final EntryOutcome SOLD_OUT = response(409, "{\"code\":\"SOLD_OUT\"}");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
-    private final EntryQueue queue =
-            new EntryQueue(PoolKind.SALE, new ScriptedService(), Clock.systemUTC());
+    private final EntryBatchQueue queue =
+            new EntryBatchQueue(PoolKind.SALE, new ScriptedService(), Clock.systemUTC());
 
     /// Holds the sender up, so that the test's entries gather in the queue.
     private Call first;
