@@ -4626,7 +4626,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Closes the sale, then cancels and refunds its orders asynchronously. The request is idempotent and allowed in any status. Shipped and collected orders are not cancelled, and are listed in `sent`. Each customer with an admission, waitlist place, draw entry or offer gets one email with `message`, which the sale exposes as `cancellationMessage`. A cancelled allocation grants no requests, and all its units go on general sale regardless of `leftover`.
+        Closes the sale, then cancels and refunds its orders asynchronously. The request is idempotent and allowed in any status. Shipped and collected orders are not cancelled, and are listed in `sent`. Each customer with an admission, waitlist position, draw entry or offer gets one email with `message`, which the sale exposes as `cancellationMessage`. A cancelled allocation grants no requests, and all its units go on general sale regardless of `leftover`.
 
         With `productId`, only that wine is cancelled: its lines are removed and refunded, and its customers are emailed. Other lines remain, unless an unpaid order's total would be too small to charge. `cancelled` then counts the orders that lost the wine. A release ends when its last open wine is cancelled.
 
@@ -4819,9 +4819,9 @@ paths:
         - `IDEMPOTENCY_KEY_REUSED`: the key was used with a different `quantity` or `acceptsFewer`.
         - `SERVICE_UNAVAILABLE`: Redis is unavailable, or the customer's previous request is still in progress.
 
-        **Multiple wines.** Send `items` instead of `quantity`, which refers to the first wine. The entry produces one admission and one order. Without `acceptsFewer`, the customer gets every wine in full or `SOLD_OUT`, and only single-wine entries can join a waitlist. With it, the customer gets what remains of each wine and joins the waitlist for each sold-out wine; reusing an admission's key with an added wine then returns the original admission. A wine that is cancelled or awaiting stock counts as sold out and has no waitlist. Each filled waitlist place becomes a separate order. The top-level `position` in the response is the best position across `items`.
+        **Multiple wines.** Send `items` instead of `quantity`, which refers to the first wine. The entry produces one admission and one order. Without `acceptsFewer`, the customer gets every wine in full or `SOLD_OUT`, and only single-wine entries can join a waitlist. With it, the customer gets what remains of each wine and joins the waitlist for each sold-out wine; reusing an admission's key with an added wine then returns the original admission. A wine that is cancelled or awaiting stock counts as sold out and has no waitlist. Each filled waitlist position becomes a separate order. The top-level `position` in the response is the best position across `items`.
 
-        **Minimum order.** `BELOW_MINIMUM` includes the `minimumBottles` that currently applies to the customer: the sale's minimum or, if lower, all that the customer has bought and could still get. Other customers' unpaid orders do not lower it, because their bottles may be released. Only bottles that the entry would get immediately count towards it. Draw entries are checked on submission, and waitlist places have no minimum.
+        **Minimum order.** `BELOW_MINIMUM` includes the `minimumBottles` that currently applies to the customer: the sale's minimum or, if lower, all that the customer has bought and could still get. Other customers' unpaid orders do not lower it, because their bottles may be released. Only bottles that the entry would get immediately count towards it. Draw entries are checked on submission, and waitlist positions have no minimum.
 
         **Ballots** return 202 `IN_LOTTERY`. The entry replaces the customer's previous one, and a receipt is emailed unless nothing changed. `SALE_NOT_OPEN` also applies to a wine awaiting stock. `SALE_CLOSED` applies after `entriesUntil` and to a cancelled wine.
 
@@ -15810,7 +15810,7 @@ paths:
       description: |-
         Deletes the account as `DELETE /api/users/me` does, and emails the customer a confirmation. Requires a login within the last five minutes.
 
-        Returns `CUSTOMER_IN_SALE` while the customer has an entry, a waitlist place or an open order in a sale that has not closed, and 503 if order-service is unavailable.
+        Returns `CUSTOMER_IN_SALE` while the customer has an entry, a waitlist position or an open order in a sale that has not closed, and 503 if order-service is unavailable.
 
         **Roles:** `ADMIN`.
 

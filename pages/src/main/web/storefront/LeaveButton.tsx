@@ -4,16 +4,16 @@ import { call, isRefusal } from "../common/session";
 import { ConfirmButton } from "../common/ConfirmButton";
 
 type Props = {
-  place: PathFor<"DELETE">;
+  path: PathFor<"DELETE">;
   reload: () => Promise<unknown>;
   text?: Record<"leave" | "leaveTitle" | "leaveDetail" | "stay", string>;
 };
 
 /** The button with which a customer leaves a waitlist, an entry queue or a lottery. */
-export function LeaveButton({ place, reload, text = messages.waitlist }: Props) {
+export function LeaveButton({ path, reload, text = messages.waitlist }: Props) {
   const leave = async () => {
     try {
-      await call("DELETE", place);
+      await call("DELETE", path);
     } catch (error) {
       // The customer left in another tab, or was served just now.
       if (!isRefusal(error, "NOT_WAITING")) throw error;

@@ -41,7 +41,7 @@ create table coupon (
     code_hash     bytea       not null generated always as (sha256(code::bytea)) stored,
     campaign_id   uuid        not null references campaign (id),
     customer_id   uuid        not null,
-    -- The reference of the place for which the coupon was given.
+    -- The reference of the admission for which the coupon was given.
     claim_id      uuid        not null,
     state         text        not null,
     assigned_at   timestamptz not null,

@@ -879,7 +879,7 @@ create table sale_entry (
 );
 
 -- Staff look up what became of one customer's entries.
-create index place_person on place (person);
+create index admission_person on admission (person);
 
 -- What the orders of a reviewed release are compared by. Each value is a hash; see Trait.
 create table order_review (

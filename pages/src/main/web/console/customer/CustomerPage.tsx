@@ -190,7 +190,7 @@ function Coupons({ of }: { of: string }) {
               ) : Date.parse(validUntil) < now() ? (
                 words.couponEnded({ day: day(validUntil) })
               ) : position ? (
-                words.couponAwaited({ place: ordinal(position) })
+                words.couponAwaited({ position: ordinal(position) })
               ) : (
                 words.couponValid({ day: day(validUntil) })
               )}

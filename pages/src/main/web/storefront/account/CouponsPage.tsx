@@ -12,7 +12,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { Failure } from "../../common/Failure";
 import { LeaveButton } from "../LeaveButton";
 import { Unloaded } from "../Unloaded";
-import { mayHavePlace, rememberPlace } from "../places";
+import { mayHaveEntry, rememberEntry } from "../ownEntries";
 import { useAction } from "../../common/useAction";
 import { AccountPage } from "./AccountPage";
 import { ConfirmButton } from "../../common/ConfirmButton";
@@ -100,7 +100,7 @@ type OfferProps = {
 function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
   const path = apiPath("/api/coupon-campaigns/{campaignId}/claims", { campaignId: campaign.id });
   const isEarly = useSecondsLeft(campaign.validFrom) > 0;
-  const [isBack, setBack] = useState(mayHavePlace(campaign.id));
+  const [isBack, setBack] = useState(mayHaveEntry(campaign.id));
   const claim = useLoaded(
     isBack
       ? apiPath("/api/coupon-campaigns/{campaignId}/claims/me", { campaignId: campaign.id })
@@ -113,7 +113,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
   useChanges((change) => {
     if (!change) {
       setClaim(undefined);
-      setBack(mayHavePlace(campaign.id));
+      setBack(mayHaveEntry(campaign.id));
       void claim.reload();
     }
     if (change?.id !== campaign.id) return;
@@ -123,7 +123,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
   const text = accountTexts.coupons;
   const take = () =>
     run(async () => {
-      rememberPlace(campaign.id);
+      rememberEntry(campaign.id);
       const sent = enterOnce(path, {});
       onClaim(sent);
       const answer = await sent;
@@ -143,7 +143,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
         <div class="row">
           <span class="badge">{orderTexts.orders.onWaitlist({ position: current.position })}</span>
           <LeaveButton
-            place={apiPath("/api/coupon-campaigns/{campaignId}/claims/me", {
+            path={apiPath("/api/coupon-campaigns/{campaignId}/claims/me", {
               campaignId: campaign.id,
             })}
             reload={async () => {
@@ -158,7 +158,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
         </button>
       ) : (
         <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
-          {campaign.remaining > 0 ? text.take : text.joinWaitlist({ place: campaign.waiting + 1 })}
+          {campaign.remaining > 0 ? text.take : text.joinWaitlist({ position: campaign.waiting + 1 })}
         </button>
       )}
     </li>

@@ -91,7 +91,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
         <button class="button" type="button" onClick={toggleChange}>
           {isChanging ? text.stay : text.change}
         </button>
-        <LeaveButton place={ownPath} reload={afterWithdrawal} text={text} />
+        <LeaveButton path={ownPath} reload={afterWithdrawal} text={text} />
       </BallotStatus>
       {props.story}
       <OfferedWines items={items} choice={isChoosing ? choice : undefined}>

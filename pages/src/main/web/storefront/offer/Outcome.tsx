@@ -9,7 +9,7 @@ import { bottlesOf, hasEnded, isUnpaid } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
 import { useOrder, useTimeline } from "../order/useOrder";
-import { PlaceReceipt } from "../release/PlaceReceipt";
+import { AdmissionReceipt } from "../release/AdmissionReceipt";
 import { StatusPanel } from "../StatusPanel";
 import { type Quantities, quantitiesOf } from "./choice";
 import { OfferedWines } from "./OfferedWines";
@@ -59,7 +59,7 @@ export function Admitted(props: Props & { entry: { outcome: "ADMITTED" } }) {
       />
       <Places {...props} got={got} canEnter={!isUnpaid(order)} />
       <AllocationRequests sale={sale.id} items={items} />
-      <PlaceReceipt receipt={entry.receipt} />
+      <AdmissionReceipt receipt={entry.receipt} />
     </>
   );
 }
@@ -111,9 +111,9 @@ function Places({
               )}
               {position && isOpen && (
                 <div class="row">
-                  <span class="badge">{text.position({ place: ordinal(position) })}</span>
+                  <span class="badge">{text.position({ position: ordinal(position) })}</span>
                   <LeaveButton
-                    place={apiPath("/api/sales/{id}/entries/me", { id: sale.id, productId })}
+                    path={apiPath("/api/sales/{id}/entries/me", { id: sale.id, productId })}
                     reload={reload}
                   />
                 </div>

@@ -10,7 +10,7 @@ import { openingOf } from "../../common/openingOf";
 import { Tiers } from "../../common/releaseConditions";
 import { isLoggedIn } from "../../common/session";
 import { UnderWay } from "../order/UnderWay";
-import { mayHavePlace } from "../places";
+import { mayHaveEntry } from "../ownEntries";
 import { InLottery, LotReceipt } from "../release/InLottery";
 import { Cancelled, Checklist, LotteryRules } from "../release/parts";
 import { EntryQueue } from "../release/waiting";
@@ -63,7 +63,7 @@ export function SeveralWines(props: OfferProps) {
   const all = { ...props, items, opening, choice, own: { ...own, enter } };
   const sent = quantitiesOf(entry && (entry.items ?? choice.items));
   const isOver = sale.status === "CLOSED" || !!sale.cancellationMessage;
-  const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHavePlace(sale.id);
+  const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHaveEntry(sale.id);
   return (
     <>
       {entry?.outcome === "ADMITTED" && !sale.cancellationMessage ? (

@@ -5,7 +5,7 @@ import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
 import { useOrder, useTimeline } from "../order/useOrder";
 import { EnterAgain } from "./Choice";
-import { PlaceReceipt } from "./PlaceReceipt";
+import { AdmissionReceipt } from "./AdmissionReceipt";
 import { RequestMore } from "./RequestMore";
 
 type Props = {
@@ -32,7 +32,7 @@ export function Admitted({ sale, entry, pack, isNew, startAgain }: Props) {
             title={text.admitted({ place: entry.number, count: unitsOf(order), pack })}
           />
           <EnterAgain sale={sale} order={order} startAgain={startAgain} />
-          <PlaceReceipt receipt={entry.receipt} />
+          <AdmissionReceipt receipt={entry.receipt} />
         </>
       ) : (
         <UnderWay {...messages.status.deciding} />

@@ -43,7 +43,7 @@ export function InLottery({ sale, entry, pack, reload }: Props) {
       <p class="soft">{text.stay({ at: time(entry.drawAt) })}</p>
       <div class="row">
         <LeaveButton
-          place={apiPath("/api/sales/{id}/entries/me", { id: sale })}
+          path={apiPath("/api/sales/{id}/entries/me", { id: sale })}
           reload={() => {
             keepReceipt(sale, undefined);
             return reload();

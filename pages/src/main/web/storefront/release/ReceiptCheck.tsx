@@ -10,7 +10,7 @@ import { useAction } from "../../common/useAction";
 import { user } from "../../common/user";
 import { keptReceipt } from "../keptReceipt";
 import { claimsOf } from "./signedClaims";
-import { verifyPlace, type Verdict } from "./verifyPlace";
+import { verifyAdmission, type Verdict } from "./verifyAdmission";
 import { announcedHash } from "../../common/lottery";
 
 /** Verifies a receipt against the published admission log, in the browser and not on the shop's server. */
@@ -40,7 +40,7 @@ export function ReceiptCheck({ sale }: { sale: Sale }) {
       // The OpenAPI document leaves the form of the keys to RFC 7517.
       const keys = keySet["keys"] as JsonWebKey[];
       const loadLots = () => getText(apiPath("/api/sales/{id}/lots", { id: sale.id }));
-      const found = await verifyPlace(
+      const found = await verifyAdmission(
         sale.id,
         String(receipt),
         log,

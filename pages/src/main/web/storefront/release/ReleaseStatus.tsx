@@ -19,7 +19,7 @@ import { useWanted } from "./useWanted";
 import { Cancelled, Checklist, LotteryRules, Unpaid } from "./parts";
 import { laterPart } from "../laterPart";
 import { isDrawn, lotterySeconds } from "../../common/lottery";
-import { mayHavePlace } from "../places";
+import { mayHaveEntry } from "../ownEntries";
 
 // These parts are in the later download. Only users see them, and their browsers have already
 // loaded that code.
@@ -37,7 +37,7 @@ export function ReleaseStatus({ sale, wine, reload }: Props) {
   const chosen = useWanted(sale, wine.packSize);
   const request = chosen.wanted.quantity > 1 ? chosen.wanted : { quantity: 1 };
   const own = useEntry(sale, reload, request, chosen.bought > 0);
-  const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHavePlace(sale.id);
+  const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHaveEntry(sale.id);
   return (
     <>
       <Status sale={sale} wine={wine} own={own} chosen={chosen} />
@@ -142,7 +142,7 @@ function Status({
         <div class="row">
           {sale.hasWaitlist && (
             <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
-              {text.joinWaitlist({ place: sale.waiting + 1 })}
+              {text.joinWaitlist({ position: sale.waiting + 1 })}
             </button>
           )}
           <a class="button" href="/">

@@ -6,7 +6,7 @@ import { isConnected, useChanges } from "../../common/live";
 import { enterOnce } from "../../common/postOnce";
 import { call, isLoggedIn, isRefusal, Refused } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import { mayHavePlace, rememberPlace } from "../places";
+import { mayHaveEntry, rememberEntry } from "../ownEntries";
 import { useAction } from "../../common/useAction";
 import { lotterySeconds } from "../../common/lottery";
 import { itemsOf } from "../../common/sales";
@@ -34,7 +34,7 @@ export function useEntry(
 ) {
   const path = apiPath("/api/sales/{id}/entries", { id: sale.id });
   const ownPath = apiPath("/api/sales/{id}/entries/me", { id: sale.id });
-  const [isBack, setBack] = useState(isLoggedIn() && mayHavePlace(sale.id));
+  const [isBack, setBack] = useState(isLoggedIn() && mayHaveEntry(sale.id));
   const before = useLoaded(isBack ? ownPath : undefined);
   /** Null if the entry has ended since the page was opened. */
   const [entered, setEntered] = useState<Entry | null>();
@@ -52,7 +52,7 @@ export function useEntry(
 
   const enter = () =>
     run(async () => {
-      rememberPlace(sale.id);
+      rememberEntry(sale.id);
       const ticket = entry?.outcome === "QUEUED" ? entry.ticket : undefined;
       for (;;) {
         try {

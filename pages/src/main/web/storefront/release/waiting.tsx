@@ -28,10 +28,10 @@ export function EntryQueue(props: {
       {props.pack && (
         <p>{text.left({ left: sale.remaining, ahead: entry.position - 1, pack: props.pack })}</p>
       )}
-      <p class="soft">{text.placeIsKept}</p>
+      <p class="soft">{text.positionIsKept}</p>
       <div class="row">
         <LeaveButton
-          place={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
+          path={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
           reload={props.reload}
         />
       </div>
@@ -62,7 +62,7 @@ export function Waitlisted({ sale, position, reload, pack }: WaitlistProps) {
       </p>
       <div class="row">
         <LeaveButton
-          place={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
+          path={apiPath("/api/sales/{id}/entries/me", { id: sale.id })}
           reload={reload}
         />
       </div>

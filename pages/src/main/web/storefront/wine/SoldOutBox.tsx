@@ -94,7 +94,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   }
 
   const options = [
-    ["BACKORDER", text.backorder({ place: wine.waiting + 1 }), text.backorderDetail],
+    ["BACKORDER", text.backorder({ position: wine.waiting + 1 }), text.backorderDetail],
     ["NOTIFY", text.notify, text.notifyDetail],
   ] as const;
   return (

@@ -26,9 +26,9 @@ create table pool_item (
     -- Its position in the pool, from 0.
     item integer not null,
     quantity bigint not null,
-    -- The units of the places that are ADMITTED or SOLD.
+    -- The units of the admissions that are ADMITTED or SOLD.
     taken bigint not null default 0,
-    -- By how much a cut has left taken above quantity. It falls as those places end.
+    -- By how much a cut has left taken above quantity. It falls as those admissions end.
     overdrawn bigint not null default 0,
     per_person integer not null,
     -- An OPEN item is paused and closed with its pool.
@@ -39,9 +39,9 @@ create table pool_item (
     constraint pool_item_per_person check (per_person > 0)
 );
 
--- A person's place for one item of a pool, from the arrival on. The places that were admitted
+-- A person's admission to one item of a pool, from the arrival on. Those that were admitted
 -- together have the same reference and number.
-create table place (
+create table admission (
     pool_id uuid not null references pool,
     item integer not null default 0,
     ticket bigint not null,
@@ -55,9 +55,9 @@ create table place (
     arrived_at timestamptz not null,
     admitted_at timestamptz,
     ended_at timestamptz,
-    -- The reason of a refusal, or the name under which the end of the place is counted.
+    -- The reason of a refusal, or the name under which the end of the admission is counted.
     code text,
-    -- The pool's epoch when this place ended; null once Redis knows of the end.
+    -- The pool's epoch when this admission ended; null once Redis knows of the end.
     untold_epoch integer,
     -- The units that a person who accepts fewer has asked for; 0 if the person takes all or none.
     up_to integer not null default 0,
@@ -65,18 +65,18 @@ create table place (
     given_back integer not null default 0,
     -- The part of given_back that Redis knows.
     told_back integer not null default 0,
-    constraint place_pkey primary key (pool_id, ticket),
-    constraint place_reference unique (reference, item),
-    constraint place_number unique (pool_id, number, item),
-    constraint place_state check (
+    constraint admission_pkey primary key (pool_id, ticket),
+    constraint admission_reference unique (reference, item),
+    constraint admission_number unique (pool_id, number, item),
+    constraint admission_state check (
         state in ('WAITLISTED', 'ADMITTED', 'SOLD', 'LEFT', 'RELEASED', 'REFUSED')),
-    constraint place_quantity check (quantity > 0),
-    constraint place_given_back check (told_back between 0 and given_back and given_back <= quantity)
+    constraint admission_quantity check (quantity > 0),
+    constraint admission_given_back check (told_back between 0 and given_back and given_back <= quantity)
 );
 
-create unique index place_live on place (pool_id, person, item) where state in ('WAITLISTED', 'ADMITTED');
-create index place_untold on place (pool_id, ticket) where untold_epoch is not null;
-create index place_waiting on place (pool_id, ticket) where state = 'WAITLISTED';
+create unique index admission_live on admission (pool_id, person, item) where state in ('WAITLISTED', 'ADMITTED');
+create index admission_untold on admission (pool_id, ticket) where untold_epoch is not null;
+create index admission_waitlisted on admission (pool_id, ticket) where state = 'WAITLISTED';
 
 -- What was counted at the door in one second.
 create table pool_second (
@@ -119,7 +119,7 @@ create table lot (
     hash      text        not null collate "C",
     -- The positions of the items that it asks for.
     items     integer[]   not null,
-    -- The row of place that the lot may become has this reference.
+    -- The row of admission that the lot may become has this reference.
     reference uuid        not null,
     state     text        not null,
     -- The request that the draw decides, as enter.lua has encoded it.

@@ -72,7 +72,7 @@ class TableOwnersTest {
                             "pool_item",
                             "pool_second",
                             "pool_total",
-                            "place",
+                            "admission",
                             "lot",
                             "lottery"),
                     "payments",

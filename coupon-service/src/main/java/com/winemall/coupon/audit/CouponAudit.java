@@ -126,7 +126,7 @@ class CouponAudit {
     }
 
     @Bean
-    Invariant placesHaveTheirCoupons() {
+    Invariant admissionsHaveTheirCoupons() {
         return new Invariant(
                 AuditRule.CLAIM_HAS_COUPON,
                 """
@@ -137,7 +137,7 @@ class CouponAudit {
                         and (:all or campaign_id = any(:ids::uuid[]))) given
                 full join (select reference as claim_id, pool_id as campaign_id,
                                   person as customer_id
-                           from place
+                           from admission
                            where state = 'ADMITTED'
                              and (:all or pool_id = any(:ids::uuid[]))) admitted
                      using (claim_id, campaign_id, customer_id)

@@ -146,7 +146,7 @@ class ClaimEntryHandler implements EntryApi<Claim> {
         return new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, "Try again in a moment");
     }
 
-    /// @throws ProblemException unless the customer has a coupon or a place on the waitlist
+    /// @throws ProblemException unless the customer has a coupon or a position on the waitlist
     static ResponseEntity<ClaimResponse> response(CampaignId campaignId, ClaimOutcome outcome) {
         return switch (outcome) {
             case ClaimOutcome.Claimed(var claim, var again) ->

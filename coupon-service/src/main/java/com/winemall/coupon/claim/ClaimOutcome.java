@@ -6,7 +6,7 @@ import java.time.Duration;
 /// The result of a claim.
 public sealed interface ClaimOutcome {
 
-    /// The customer has a coupon or a place on the waitlist.
+    /// The customer has a coupon or a position on the waitlist.
     ///
     /// @param again whether the customer had it before
     record Claimed(ClaimResponse claim, boolean again) implements ClaimOutcome {}

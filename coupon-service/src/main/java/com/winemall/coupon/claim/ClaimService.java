@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/// Claims coupons through the campaign's pool: one for each customer, or a place on the waitlist
+/// Claims coupons through the campaign's pool: one for each customer, or a position on the waitlist
 /// when none is left. Claims are refused while Redis is unavailable.
 @Component
 public class ClaimService {
@@ -123,7 +123,7 @@ public class ClaimService {
         return admissions.leave(campaignId.value(), customerId.value());
     }
 
-    /// A signed proof of the customer's place in the order of arrival.
+    /// A signed proof of the customer's position in the order of arrival.
     ///
     /// @return empty if the customer was not admitted
     public Optional<String> receipt(CampaignId campaignId, CustomerId customerId) {

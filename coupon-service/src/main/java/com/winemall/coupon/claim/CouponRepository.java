@@ -93,7 +93,7 @@ class CouponRepository {
     }
 
     /// Returns the customer's 20 newest coupons and waitlist entries. The query names the possible
-    /// pools, because `place` is indexed by pool first.
+    /// pools, because `admission` is indexed by pool first.
     List<CustomerClaim> newestClaims(CustomerId customerId) {
         return jdbc.sql(
                         """
@@ -101,9 +101,9 @@ class CouponRepository {
                                least(valid_until, revoked_at) as valid_until,
                                case when state = 'WAITLISTED' then (
                                    select count(*)::integer
-                                   from place ahead
-                                   where ahead.pool_id = place.pool_id and ahead.state = 'WAITLISTED'
-                                     and ahead.ticket <= place.ticket)
+                                   from admission ahead
+                                   where ahead.pool_id = admission.pool_id and ahead.state = 'WAITLISTED'
+                                     and ahead.ticket <= admission.ticket)
                                end as position,
                                (select order_id
                                 from coupon
@@ -113,7 +113,7 @@ class CouponRepository {
                                   and coupon.state = 'ASSIGNED' and redemption.state = 'REDEEMED'
                                ) as order_id
                         from campaign
-                        join place on place.pool_id = campaign.id
+                        join admission on admission.pool_id = campaign.id
                         where person = :customer and state in ('WAITLISTED', 'ADMITTED')
                           and pool_id = any(array(
                               select campaign_id from coupon

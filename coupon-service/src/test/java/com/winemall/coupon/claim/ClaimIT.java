@@ -153,7 +153,7 @@ class ClaimIT {
     }
 
     @Test
-    void a_deleted_account_loses_its_place_on_the_waitlist_and_the_others_move_up() {
+    void a_deleted_account_loses_its_position_on_the_waitlist_and_the_others_move_up() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var ben = mall.aCustomer();
@@ -669,7 +669,7 @@ class ClaimIT {
         return jdbc.sql(
                         """
                         select person
-                        from place
+                        from admission
                         where pool_id = :campaign and state = 'WAITLISTED'
                         order by ticket
                         """)

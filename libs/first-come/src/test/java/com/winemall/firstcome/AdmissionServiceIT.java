@@ -749,7 +749,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void arrivals_of_a_batch_are_decided_in_their_order_and_a_double_click_gets_one_place() {
+    void arrivals_of_a_batch_are_decided_in_their_order_and_a_double_click_gets_one_admission() {
         var pool = open(terms(2));
         var people = TestPools.people(3);
         var twice = arrival(people.getFirst(), "click", 1);
@@ -1287,15 +1287,15 @@ class AdmissionServiceIT {
     @Test
     void a_receipt_can_be_verified_with_the_public_key() throws ParseException, JOSEException {
         var pool = open(terms(1));
-        var place = admissions(enter(pool, people(1))).getFirst();
+        var admission = admissions(enter(pool, people(1))).getFirst();
 
-        var receipt = SignedJWT.parse(receipts.receipt(List.of(place)));
+        var receipt = SignedJWT.parse(receipts.receipt(List.of(admission)));
 
         var key = JWKSet.parse(receipts.publicKeys()).getKeyByKeyId("test").toECKey();
         assertThat(key.isPrivate()).isFalse();
         assertThat(receipt.verify(new ECDSAVerifier(key))).isTrue();
         assertThat(receipt.getJWTClaimsSet().getLongClaim("number")).isEqualTo(1);
-        assertThat(receipt.getJWTClaimsSet().getSubject()).isEqualTo(place.person().toString());
+        assertThat(receipt.getJWTClaimsSet().getSubject()).isEqualTo(admission.person().toString());
     }
 
     @Test
@@ -1381,13 +1381,13 @@ class AdmissionServiceIT {
     }
 
     private static List<Admission> admissions(List<AdmissionResult> answers) {
-        List<Admission> places = new ArrayList<>();
+        List<Admission> lines = new ArrayList<>();
         for (var answer : answers) {
             if (answer instanceof AdmissionResult.Admitted admitted) {
-                places.add(admitted.admission());
+                lines.add(admitted.admission());
             }
         }
-        return places;
+        return lines;
     }
 
     private static List<Long> numbers(int count) {
@@ -1398,13 +1398,13 @@ class AdmissionServiceIT {
         return numbers;
     }
 
-    private void release(Admission place) {
+    private void release(Admission admission) {
         transaction.executeWithoutResult(
-                _ -> admissions.release(List.of(place.reference()), "timedOut"));
+                _ -> admissions.release(List.of(admission.reference()), "timedOut"));
     }
 
-    private void sell(Admission place) {
-        transaction.executeWithoutResult(_ -> admissions.sell(List.of(place.reference()), "paid"));
+    private void sell(Admission admission) {
+        transaction.executeWithoutResult(_ -> admissions.sell(List.of(admission.reference()), "paid"));
     }
 
     private void forget(UUID pool) {
@@ -1442,7 +1442,7 @@ class AdmissionServiceIT {
     }
 
     private int rowsOf(UUID pool) {
-        return jdbc.sql("select count(*) from place where pool_id = :pool")
+        return jdbc.sql("select count(*) from admission where pool_id = :pool")
                 .param("pool", pool)
                 .query(Integer.class)
                 .single();
@@ -1450,7 +1450,7 @@ class AdmissionServiceIT {
 
     private int count(String state, UUID pool) {
         return jdbc.sql(
-                        "select count(*) from place where pool_id = :pool and state = upper(:state)")
+                        "select count(*) from admission where pool_id = :pool and state = upper(:state)")
                 .param("pool", pool)
                 .param("state", state)
                 .query(Integer.class)
@@ -1459,7 +1459,7 @@ class AdmissionServiceIT {
 
     private int changeFirstQuantity(UUID pool, int quantity) {
         return jdbc.sql(
-                        "update place set quantity = :quantity where pool_id = :pool and number = 1")
+                        "update admission set quantity = :quantity where pool_id = :pool and number = 1")
                 .param("pool", pool)
                 .param("quantity", quantity)
                 .update();

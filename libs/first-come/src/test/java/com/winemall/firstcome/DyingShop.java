@@ -99,9 +99,9 @@ class DyingShop {
     private record DyingOwner(PoolOwner shop, When when) implements PoolOwner {
 
         @Override
-        public Map<Admission, String> admitted(List<Admission> places) {
-            var refused = shop.admitted(places);
-            if (admitted.addAndGet(places.size()) >= ADMITTED_BEFORE) {
+        public Map<Admission, String> admitted(List<Admission> lines) {
+            var refused = shop.admitted(lines);
+            if (admitted.addAndGet(lines.size()) >= ADMITTED_BEFORE) {
                 switch (when) {
                     case BEFORE_COMMIT -> Runtime.getRuntime().halt(EXIT_CODE);
                     case AFTER_COMMIT ->
@@ -118,13 +118,13 @@ class DyingShop {
         }
 
         @Override
-        public void left(List<Admission> places) {
-            shop.left(places);
+        public void left(List<Admission> lines) {
+            shop.left(lines);
         }
 
         @Override
-        public void unserved(List<Admission> places) {
-            shop.unserved(places);
+        public void unserved(List<Admission> lines) {
+            shop.unserved(lines);
         }
 
         @Override

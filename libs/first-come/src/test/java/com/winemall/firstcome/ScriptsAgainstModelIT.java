@@ -284,21 +284,21 @@ class ScriptsAgainstModelIT {
                 return;
             }
             var tickets = admitted.keySet().stream().sorted().toList();
-            var place = admitted.get(tickets.get(random.nextInt(tickets.size())));
+            var admission = admitted.get(tickets.get(random.nextInt(tickets.size())));
             var what =
                     List.of(AdmissionState.ADMITTED, AdmissionState.SOLD, AdmissionState.RELEASED)
                             .get(random.nextInt(3));
-            int back = random.nextBoolean() ? 0 : random.nextInt(place.quantity() + 1);
-            note(what + " " + place.ticket() + " less " + back);
+            int back = random.nextBoolean() ? 0 : random.nextInt(admission.quantity() + 1);
+            note(what + " " + admission.ticket() + " less " + back);
 
             var reply =
                     scripts.end(
                             new UnsyncedEnd(
                                     poolId,
-                                    place.item(),
-                                    place.ticket(),
-                                    place.person(),
-                                    place.quantity(),
+                                    admission.item(),
+                                    admission.ticket(),
+                                    admission.person(),
+                                    admission.quantity(),
                                     back,
                                     what,
                                     "",
@@ -307,8 +307,8 @@ class ScriptsAgainstModelIT {
             assertServed(
                     reply.entries(1),
                     model.items
-                            .get(place.item())
-                            .end(place.person(), place.ticket(), place.quantity(), back, what));
+                            .get(admission.item())
+                            .end(admission.person(), admission.ticket(), admission.quantity(), back, what));
         }
 
         private void leave() {

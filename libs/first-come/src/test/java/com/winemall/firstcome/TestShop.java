@@ -61,15 +61,15 @@ class TestShop {
         }
 
         @Override
-        public Map<Admission, String> admitted(List<Admission> places) {
+        public Map<Admission, String> admitted(List<Admission> lines) {
             Map<Admission, String> refused = new HashMap<>();
-            places.stream()
-                    .filter(place -> unwelcome.contains(place.person()))
-                    .forEach(place -> refused.put(place, "UNWELCOME"));
+            lines.stream()
+                    .filter(admission -> unwelcome.contains(admission.person()))
+                    .forEach(admission -> refused.put(admission, "UNWELCOME"));
             var welcome =
-                    Admission.byReference(places).stream()
+                    Admission.byReference(lines).stream()
                             .map(List::getFirst)
-                            .filter(place -> !refused.containsKey(place))
+                            .filter(admission -> !refused.containsKey(admission))
                             .toList();
             // Fails if an admission is passed twice.
             jdbc.sql(
@@ -88,11 +88,11 @@ class TestShop {
         public void joined(List<WaitlistPosition> people) {}
 
         @Override
-        public void left(List<Admission> places) {}
+        public void left(List<Admission> lines) {}
 
         @Override
-        public void unserved(List<Admission> places) {
-            places.forEach(place -> unserved.add(place.person()));
+        public void unserved(List<Admission> lines) {
+            lines.forEach(admission -> unserved.add(admission.person()));
         }
 
         @Override

@@ -58,7 +58,7 @@ public record Mail(
         ///
         /// @param position the waitlist position, starting at 1
         /// @return null if the confirmation is due at once
-        public static @Nullable Schedule ofWaitlistPlace(Instant joinedAt, long position) {
+        public static @Nullable Schedule ofWaitlistPosition(Instant joinedAt, long position) {
             return position <= WAITLIST_POSITIONS_AT_ONCE
                     ? null
                     : new Schedule(

@@ -15,7 +15,7 @@ public enum MailStatus {
     /// answer was lost.
     IN_DOUBT,
     /// Expired, or not needed any more: a payment reminder for a paid order, a restock notice that
-    /// the customer has ended, or the news of a place in a waitlist that has ended. Also a mail that
+    /// the customer has ended, or the news of a position on a waitlist that has ended. Also a mail that
     /// exceeds the daily quota of its recipient; see `last_error`.
     WITHDRAWN,
     /// The address had a permanent bounce or a complaint; see `last_error`.

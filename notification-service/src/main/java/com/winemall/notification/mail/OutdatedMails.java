@@ -39,7 +39,7 @@ public final class OutdatedMails {
                     .formatted(HOW_TO_PAY);
 
     /// The SQL condition that the mail `later` makes the mail `earlier` obsolete. The end of a
-    /// waitlist outdates the mail about a place in it, a sale cancellation outdates the mails about
+    /// waitlist outdates the mail about a position on it, a sale cancellation outdates the mails about
     /// that sale, and a hand-over outdates the mails about how to collect that order.
     ///
     /// The causes of these mails begin with the id of the sale, campaign or order. A customer whom

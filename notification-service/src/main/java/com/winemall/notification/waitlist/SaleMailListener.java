@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 /// Writes mails to customers on the waitlists of sales and on the lists of allocations, and to the
 /// entrants of ballots. Customers who are served get a mail about their order instead.
 ///
-/// The message about a place on a waitlist is held back during a rush, so it can arrive after the
+/// The message about a position on a waitlist is held back during a rush, so it can arrive after the
 /// waitlist has ended or the sale was cancelled. `OutdatedMails` finds such a mail, and relies on
 /// the format of its cause to do so.
 @Component
@@ -141,7 +141,7 @@ class SaleMailListener extends MailListener<SaleNotice> {
 
     private static Mail.@Nullable Schedule scheduleOf(SaleNotice notice) {
         if (notice instanceof SaleNotice.WaitlistJoined it) {
-            return Mail.Schedule.ofWaitlistPlace(it.at(), it.position());
+            return Mail.Schedule.ofWaitlistPosition(it.at(), it.position());
         }
         // A reminder is pointless after the end.
         return notice instanceof SaleNotice.AllocationEnding it

@@ -14,8 +14,8 @@ class MailTest {
     void only_the_confirmations_of_a_long_waitlist_are_paced() {
         var joinedAt = at("02T15:00");
 
-        assertThat(Mail.Schedule.ofWaitlistPlace(joinedAt, 50)).isNull();
-        assertThat(Mail.Schedule.ofWaitlistPlace(joinedAt, 9_000))
+        assertThat(Mail.Schedule.ofWaitlistPosition(joinedAt, 50)).isNull();
+        assertThat(Mail.Schedule.ofWaitlistPosition(joinedAt, 9_000))
                 .isEqualTo(new Mail.Schedule(at("02T15:30"), null));
     }
 

@@ -144,7 +144,7 @@ class OutdatedMailsIT {
     }
 
     @Test
-    void the_end_of_a_campaign_outdates_the_place_on_its_waitlist() {
+    void the_end_of_a_campaign_outdates_the_position_on_its_waitlist() {
         var end = mail("spring/notice/9", customer, new OfferMail.WaitlistClosed("Spring", true, null));
 
         database.write(List.of(joined("spring/notice/8", customer), end));

@@ -14,7 +14,7 @@ public interface StaffDecisionRepository {
     /// Records that a user is about to decide, unless the user is an entrant. A decision before
     /// the first entry is not recorded, because it treats all later entrants alike.
     ///
-    /// An entrant of a release has a lot that is not drawn, a place on the waitlist, or an unpaid
+    /// An entrant of a release has a lot that is not drawn, a position on the waitlist, or an unpaid
     /// order. An entrant of a ballot has entered it before joining the staff.
     ///
     /// @param id the decision ID

@@ -154,7 +154,7 @@ class CallersIT {
     }
 
     @Test
-    void a_waitlist_tells_the_place_and_who_left_it_from_who_was_not_served() {
+    void a_waitlist_tells_the_position_and_who_left_it_from_who_was_not_served() {
         var release = merchant.opened(plan().quantity(1).withWaitlist());
         var park = users.add("Park", true);
         var choi = users.add("Choi", true);

@@ -364,7 +364,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void a_deleted_account_loses_its_place_on_the_waitlist_and_the_others_move_up() {
+    void a_deleted_account_loses_its_position_on_the_waitlist_and_the_others_move_up() {
         var sale = merchant.opened(plan().quantity(1).withWaitlist());
         var admitted = newGuest();
         var gone = newGuest();
@@ -1685,7 +1685,7 @@ class ReleaseSaleIT {
 
     /// By the clock of Redis.
     private Instant firstArrival(SaleId sale) {
-        return jdbc.sql("select min(arrived_at) from place where pool_id = :id")
+        return jdbc.sql("select min(arrived_at) from admission where pool_id = :id")
                 .param("id", sale.value())
                 .query(OffsetDateTime.class)
                 .single()

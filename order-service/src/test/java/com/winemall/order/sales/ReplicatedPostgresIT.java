@@ -143,7 +143,7 @@ class ReplicatedPostgresIT {
         assertThat(ids("select customer_id from customer_order"))
                 .containsAll(orders.customers())
                 .containsAll(admissions.customers());
-        assertThat(ids("select person from place where state = 'ADMITTED'"))
+        assertThat(ids("select person from admission where state = 'ADMITTED'"))
                 .containsAll(admissions.customers());
         assertThat(ids("select person from lot")).containsAll(lots.customers());
         assertThat(jdbc.sql("select count(*) from database_rewind").query(Long.class).single())

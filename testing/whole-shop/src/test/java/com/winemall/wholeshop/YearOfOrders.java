@@ -107,7 +107,7 @@ record YearOfOrders(String order, String customer, String release) {
         execute(
                 "orders",
                 """
-                insert into place (pool_id, ticket, person, reference, quantity, state, number,
+                insert into admission (pool_id, ticket, person, reference, quantity, state, number,
                     from_waitlist, arrived_at, admitted_at, ended_at, code)
                 select '%1$s', n, copy_customer::uuid, copy_order::uuid, 1,
                        case when n <= 20000 then 'SOLD' else 'LEFT' end,
@@ -118,7 +118,7 @@ record YearOfOrders(String order, String customer, String release) {
                 insert into sale_entry (id, sale_id, customer_id, outcome, decided_at)
                 select gen_random_uuid(), '%1$s', copy_customer::uuid, outcome, now()
                 from %2$s, unnest(array['SALE_NOT_OPEN', 'SOLD_OUT', 'SALE_CLOSED']) as outcome;
-                analyze place, sale_entry, withdrawal, returned_money
+                analyze admission, sale_entry, withdrawal, returned_money
                 """
                         .formatted(release, copies(CUSTOMERS)));
     }

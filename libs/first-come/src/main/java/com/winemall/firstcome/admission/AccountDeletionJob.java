@@ -93,10 +93,10 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
                         """
                         select pool_id
                         from pool
-                        join place using (pool_id)
+                        join admission using (pool_id)
                         where pool.state <> 'SETTLED'
-                          and place.person = :person
-                          and place.state = 'WAITLISTED'
+                          and admission.person = :person
+                          and admission.state = 'WAITLISTED'
                         union
                         select pool_id
                         from pool

@@ -154,7 +154,7 @@ public class AdmissionService {
     }
 
     /// Refuses entries in bulk, with one Redis round trip, if the pool has nothing left, no
-    /// waitlist and no lots. It never refuses a person who holds a place or retries an admitted
+    /// waitlist and no lots. It never refuses a person who has an admission or retries an admitted
     /// request.
     ///
     /// @param backlog the entries for which every wave of the pool has opened
@@ -255,7 +255,7 @@ public class AdmissionService {
         writer.dryRun(terms, invented);
     }
 
-    /// The person's current place in the pool.
+    /// The person's current status in the pool.
     public AdmissionStatus status(UUID poolId, UUID person) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var delay = FIRST_DELAY;
@@ -350,7 +350,7 @@ public class AdmissionService {
         };
     }
 
-    /// Returns the result of an arrival to which Redis has just given units or places on waitlists.
+    /// Returns the result of an arrival to which Redis has just given units or positions on waitlists.
     private AdmissionResult placed(ScriptReply reply, UUID person, Map<String, String> refusals) {
         var entry = reply.entry(1);
         List<Admission> lines = new ArrayList<>();

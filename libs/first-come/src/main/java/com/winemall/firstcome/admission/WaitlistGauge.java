@@ -11,7 +11,7 @@ public class WaitlistGauge {
                 "winemall.pool.waiting",
                 "people on the waitlists of all pools",
                 () ->
-                        jdbc.sql("select count(*) from place where state = 'WAITLISTED'")
+                        jdbc.sql("select count(*) from admission where state = 'WAITLISTED'")
                                 .query(Long.class)
                                 .single());
     }

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One person's place for one item of a pool, waiting or admitted. A person who is admitted to
+/// One person's admission to one item of a pool, waiting or admitted. A person who is admitted to
 /// several items at once has one for each, all with the same reference and number.
 ///
 /// @param item the item's position in the pool

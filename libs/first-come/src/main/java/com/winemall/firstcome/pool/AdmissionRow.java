@@ -2,7 +2,7 @@ package com.winemall.firstcome.pool;
 
 import org.jspecify.annotations.Nullable;
 
-/// A row of `place`.
+/// A row of `admission`.
 ///
 /// @param code the reason why the admission was refused, or the name under which the statistics
 ///   count its end

@@ -1,6 +1,6 @@
 package com.winemall.firstcome.pool;
 
-/// A person's current place in a pool.
+/// A person's current status in a pool.
 public sealed interface AdmissionStatus
         permits AdmissionResult.Admitted,
                 AdmissionResult.Waitlisted,

@@ -27,14 +27,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `place`.
+/// The table `admission`.
 public class JdbcAdmissionRepository {
 
     private static final String COLUMNS =
             """
             select pool_id, ticket, person, reference, request, quantity, state, number, arrived_at,
                    admitted_at, code, up_to, given_back, item
-            from place
+            from admission
             """;
 
     /// The units of an unsynced row that are back in PostgreSQL and not yet in Redis.
@@ -73,7 +73,7 @@ public class JdbcAdmissionRepository {
     public void save(Collection<AdmissionRow> rows, Instant now) {
         jdbc.sql(
                         """
-                        insert into place (pool_id, ticket, person, reference, request, quantity,
+                        insert into admission (pool_id, ticket, person, reference, request, quantity,
                             state, number, from_waitlist, arrived_at, admitted_at, ended_at, code,
                             untold_epoch, up_to, item)
                         select pool_id, ticket, person, reference, request, quantity, state,
@@ -123,17 +123,17 @@ public class JdbcAdmissionRepository {
             Instant now) {
         return jdbc.sql(
                         """
-                        update place
+                        update admission
                         set state = :to, ended_at = :now::timestamptz,
-                            code = case when exists (select from place line
-                                                     where line.reference = place.reference
-                                                       and line.item < place.item)
+                            code = case when exists (select from admission line
+                                                     where line.reference = admission.reference
+                                                       and line.item < admission.item)
                                         then '' else :code end,
                             untold_epoch = pool.epoch
                         from pool
-                        where reference = any(:references::uuid[]) and place.state = any(:from)
-                          and pool.pool_id = place.pool_id
-                        returning place.pool_id, ticket, person, place.quantity, place.state, code,
+                        where reference = any(:references::uuid[]) and admission.state = any(:from)
+                          and pool.pool_id = admission.pool_id
+                        returning admission.pool_id, ticket, person, admission.quantity, admission.state, code,
                             untold_epoch, given_back, item
                         """)
                 .param("references", texts(references, reference -> reference))
@@ -157,18 +157,18 @@ public class JdbcAdmissionRepository {
         Map<ItemKey, Long> units = new HashMap<>();
         jdbc.sql(
                         """
-                        update place
+                        update admission
                         set given_back = was.quantity - kept, untold_epoch = pool.epoch,
                             code = case when was.untold_epoch is null then '' else was.code end
                         from unnest(:references::uuid[], :items::uuid[], :kept)
                             as reduced (reference, item_id, kept)
                         join pool_item using (item_id)
-                        join place as was using (reference, pool_id, item)
+                        join admission as was using (reference, pool_id, item)
                         join pool using (pool_id)
-                        where place.reference = was.reference and place.item = was.item
+                        where admission.reference = was.reference and admission.item = was.item
                           and was.state in ('ADMITTED', 'SOLD')
                           and was.quantity - was.given_back > kept
-                        returning place.pool_id, place.item, place.given_back - was.given_back as units
+                        returning admission.pool_id, admission.item, admission.given_back - was.given_back as units
                         """)
                 .param("references", texts(lines, Line::reference))
                 .param("items", texts(lines, Line::itemId))
@@ -183,7 +183,7 @@ public class JdbcAdmissionRepository {
     public List<Admission> endWaiting(UUID poolId, Instant now) {
         return jdbc.sql(
                         """
-                        update place
+                        update admission
                         set state = 'LEFT', code = 'unserved', ended_at = :now::timestamptz
                         where pool_id = :id and state = 'WAITLISTED'
                           and item in (select item from pool_item where pool_id = :id and state = 'SETTLED')
@@ -199,7 +199,7 @@ public class JdbcAdmissionRepository {
     public List<UUID> poolsOf(Collection<UUID> references) {
         return jdbc.sql(
                         """
-                        select distinct pool_id from place where reference = any(:references::uuid[])
+                        select distinct pool_id from admission where reference = any(:references::uuid[])
                         """)
                 .param("references", texts(references, reference -> reference))
                 .query((row, _) -> row.getObject("pool_id", UUID.class))
@@ -268,7 +268,7 @@ public class JdbcAdmissionRepository {
         return jdbc.sql(
                         """
                         select coalesce(max(ticket), 0) as ticket, coalesce(max(number), 0) as number
-                        from place where pool_id = :id
+                        from admission where pool_id = :id
                         """)
                 .param("id", poolId)
                 .query(RecordMapper.of(PoolSequences.class))
@@ -278,7 +278,7 @@ public class JdbcAdmissionRepository {
     /// Returns when the last person with a ticket arrived. All lotteries until then are closed.
     public Instant lastArrival(UUID poolId) {
         return jdbc.sql(
-                        "select coalesce(max(arrived_at), 'epoch') as at from place where pool_id = :id")
+                        "select coalesce(max(arrived_at), 'epoch') as at from admission where pool_id = :id")
                 .param("id", poolId)
                 .query((row, _) -> instant(row, "at"))
                 .single();
@@ -287,7 +287,7 @@ public class JdbcAdmissionRepository {
     /// Returns what [#last] would be if no ticket and no number were left out.
     public PoolSequences counts(UUID poolId) {
         return jdbc.sql(
-                        "select count(*) as ticket, count(distinct number) as number from place where pool_id = :id")
+                        "select count(*) as ticket, count(distinct number) as number from admission where pool_id = :id")
                 .param("id", poolId)
                 .query(RecordMapper.of(PoolSequences.class))
                 .single();
@@ -297,7 +297,7 @@ public class JdbcAdmissionRepository {
         return jdbc.sql(
                         """
                         select pool_id, item, ticket, person, quantity, state, code, untold_epoch, given_back
-                        from place where pool_id = :id and untold_epoch is not null
+                        from admission where pool_id = :id and untold_epoch is not null
                         order by ended_at, ticket limit :limit
                         """)
                 .param("id", poolId)
@@ -307,7 +307,7 @@ public class JdbcAdmissionRepository {
     }
 
     public List<UUID> poolsWithUnsynced() {
-        return jdbc.sql("select distinct pool_id from place where untold_epoch is not null")
+        return jdbc.sql("select distinct pool_id from admission where untold_epoch is not null")
                 .query((row, _) -> row.getObject("pool_id", UUID.class))
                 .list();
     }
@@ -317,14 +317,14 @@ public class JdbcAdmissionRepository {
     public void synced(List<UnsyncedEnd> ends) {
         jdbc.sql(
                         """
-                        update place
+                        update admission
                         set told_back = greatest(told_back, synced.given_back),
-                            untold_epoch = case when place.state <> synced.state
-                                                  or place.given_back <> synced.given_back
+                            untold_epoch = case when admission.state <> synced.state
+                                                  or admission.given_back <> synced.given_back
                                                 then untold_epoch end
                         from unnest(:pools::uuid[], :tickets, :states, :givenBack)
                             as synced (pool_id, ticket, state, given_back)
-                        where place.pool_id = synced.pool_id and place.ticket = synced.ticket
+                        where admission.pool_id = synced.pool_id and admission.ticket = synced.ticket
                         """)
                 .param("pools", texts(ends, UnsyncedEnd::poolId))
                 .param("tickets", longs(ends, UnsyncedEnd::ticket))
@@ -335,7 +335,7 @@ public class JdbcAdmissionRepository {
 
     public void allSynced(UUID poolId) {
         jdbc.sql(
-                        "update place set untold_epoch = null, told_back = given_back where pool_id = :id and untold_epoch is not null")
+                        "update admission set untold_epoch = null, told_back = given_back where pool_id = :id and untold_epoch is not null")
                 .param("id", poolId)
                 .update();
     }
@@ -350,7 +350,7 @@ public class JdbcAdmissionRepository {
                                coalesce(sum(quantity - given_back) filter (where state = 'SOLD'), 0) as sold,
                                count(*) filter (where state = 'WAITLISTED') as waiting,
                                coalesce(sum(%s) filter (where untold_epoch is not null), 0) as unsynced
-                        from place where pool_id = any(:ids::uuid[])
+                        from admission where pool_id = any(:ids::uuid[])
                         group by pool_id, item
                         """
                                 .formatted(UNTOLD_UNITS))
@@ -365,7 +365,7 @@ public class JdbcAdmissionRepository {
     public long unsyncedUnits(UUID poolId, int item) {
         return jdbc.sql(
                         """
-                        select coalesce(sum(%s), 0) from place
+                        select coalesce(sum(%s), 0) from admission
                         where pool_id = :id and item = :item and untold_epoch is not null
                         """
                                 .formatted(UNTOLD_UNITS))

@@ -238,7 +238,7 @@ public class JdbcPoolRepository {
                         """
                         insert into pool_second (pool_id, at, code, count)
                         select pool_id, date_trunc('second', admitted_at), 'admitted', count(distinct number)
-                        from place
+                        from admission
                         where pool_id = :id and number is not null
                         group by pool_id, date_trunc('second', admitted_at)
                         on conflict (pool_id, at, code) do update set count = excluded.count
@@ -254,7 +254,7 @@ public class JdbcPoolRepository {
                         """
                         insert into pool_second (pool_id, at, code, count)
                         select pool_id, date_trunc('second', ended_at), code, count(*)
-                        from place
+                        from admission
                         where pool_id = :id and untold_epoch is not null and code <> ''
                           and state <> 'REFUSED'
                         group by pool_id, date_trunc('second', ended_at), code

@@ -105,10 +105,10 @@ public class LotRepository {
                 after,
                 """
                 case lot.state when 'UNDRAWN'
-                    then not exists (select from place where place.reference = lot.reference)
-                    else exists (select from place
-                                 where place.pool_id = lot.pool_id and place.person = lot.person
-                                   and place.state = 'WAITLISTED' and arrived_at = draw_at)
+                    then not exists (select from admission where admission.reference = lot.reference)
+                    else exists (select from admission
+                                 where admission.pool_id = lot.pool_id and admission.person = lot.person
+                                   and admission.state = 'WAITLISTED' and arrived_at = draw_at)
                 end
                 """);
     }

@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.springframework.core.env.Environment;
 
-/// Signed receipts (JWS, ES256) with which a customer can prove their place or their lot in the
+/// Signed receipts (JWS, ES256) with which a customer can prove their admission or their lot in the
 /// [AdmissionLog].
 public class AdmissionReceiptSigner {
 
@@ -37,13 +37,13 @@ public class AdmissionReceiptSigner {
                     """);
     private static final String ACTION =
             "Set it to a private JWK on the curve P-256 with a kid, the same for all instances";
-    private static final JOSEObjectType OF_PLACE = new JOSEObjectType("place-receipt+jwt");
+    private static final JOSEObjectType OF_ADMISSION = new JOSEObjectType("place-receipt+jwt");
     private static final JOSEObjectType OF_LOT = new JOSEObjectType("lot-receipt+jwt");
     private static final JOSEObjectType OF_LIST = new JOSEObjectType("list-receipt+jwt");
 
     private final LotteryRepository lotteries;
     private final ECKey key;
-    private final Es256.Signer places;
+    private final Es256.Signer admissionSigner;
     private final Es256.Signer lots;
     private final Es256.Signer lists;
 
@@ -65,7 +65,7 @@ public class AdmissionReceiptSigner {
             if (!key.isPrivate()) {
                 throw notPrivate();
             }
-            this.places = signer(OF_PLACE, key);
+            this.admissionSigner = signer(OF_ADMISSION, key);
             this.lots = signer(OF_LOT, key);
             this.lists = signer(OF_LIST, key);
         } catch (ParseException | JOSEException | IllegalArgumentException _) {
@@ -89,7 +89,7 @@ public class AdmissionReceiptSigner {
                         .claim("admittedAt", Objects.toString(admission.admittedAt()))
                         .claim("lotteryHash", lotteries.hashOf(admission.poolId()));
         UnitFacts.of(lines).forEach(claims::claim);
-        return places.sign(claims.build());
+        return admissionSigner.sign(claims.build());
     }
 
     /// The receipt does not reveal whether the lot is a good one.

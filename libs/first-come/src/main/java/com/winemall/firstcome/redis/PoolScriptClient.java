@@ -128,7 +128,7 @@ public class PoolScriptClient {
         return all.stream().gather(Gatherers.<T>windowFixed(CHUNK)).toList();
     }
 
-    /// Refuses and counts the entries whose people hold no place, if the pool is sold out.
+    /// Refuses and counts the entries whose people have no admission, if the pool is sold out.
     ///
     /// @return the indexes of the refused entries
     public BitSet refuse(UUID poolId, List<BacklogEntry> backlog) {

@@ -25,7 +25,7 @@ import org.springframework.dao.DataAccessException;
 /// it is compared once more while its row is locked, and paused if it still differs.
 ///
 /// Usually Redis is compared with the rows in `pool_item`, which needs no query. A full audit also
-/// counts the rows in `place`; a coupon campaign may have a million.
+/// counts the rows in `admission`; a coupon campaign may have a million.
 ///
 /// Not thread-safe.
 public class ConsistencyMonitor {

@@ -135,7 +135,7 @@ class ParticipationRepository {
                 row.getInt("granted"));
     }
 
-    /// Reads the customer's places on waitlists, the refused entries, and the lots in ballots.
+    /// Reads the customer's positions on waitlists, the refused entries, and the lots in ballots.
     private Map<UUID, List<Attempt>> attempts(CustomerId customer) {
         Map<UUID, List<Attempt>> attempts = new HashMap<>();
         jdbc.sql(
@@ -146,18 +146,18 @@ class ParticipationRepository {
                                     else 'LEFT'
                                end as result,
                                (select count(*)::integer + 1
-                                from place ahead
-                                where ahead.pool_id = place.pool_id and ahead.ticket < place.ticket
-                                  and ahead.item = place.item and ahead.admitted_at is null
-                                  and (ahead.state = 'WAITLISTED' or ahead.ended_at >= place.ended_at)
+                                from admission ahead
+                                where ahead.pool_id = admission.pool_id and ahead.ticket < admission.ticket
+                                  and ahead.item = admission.item and ahead.admitted_at is null
+                                  and (ahead.state = 'WAITLISTED' or ahead.ended_at >= admission.ended_at)
                                ) as position,
                                null::timestamptz as last_sold_at
-                        from place
+                        from admission
                         where person = :customer and state in ('WAITLISTED', 'LEFT')
                         union all
                         select sale_id, decided_at, outcome, null,
                                (select admitted_at
-                                from place
+                                from admission
                                 where outcome = 'SOLD_OUT' and pool_id = sale_id
                                   and number is not null and admitted_at <= decided_at
                                 order by number desc

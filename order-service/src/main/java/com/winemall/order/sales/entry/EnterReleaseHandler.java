@@ -74,7 +74,7 @@ public class EnterReleaseHandler {
                 .toList();
     }
 
-    /// Refuses the customers who hold no place if the release is sold out, and adds them to the
+    /// Refuses the customers who have no admission if the release is sold out, and adds them to the
     /// entry history.
     ///
     /// @return the indexes of the refused entries
@@ -233,7 +233,7 @@ public class EnterReleaseHandler {
     }
 
     /// Returns null unless the history lists this refusal. [ReleaseAdmissionHandler] records
-    /// admissions and waitlist places, because those are stored even if their request fails.
+    /// admissions and waitlist positions, because those are stored even if their request fails.
     private static @Nullable EntryOutcome refusalOf(AdmissionResult answer) {
         return switch (answer) {
             case AdmissionResult.AlreadyIn _ -> EntryOutcome.ALREADY_ENTERED;

@@ -110,20 +110,20 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
     public List<Holder> holders(SaleId sale, Paging paging) {
         return jdbc.sql(
                         """
-                        select place.number, place.person as customer_id,
-                               place.reference as order_id, place.quantity,
+                        select admission.number, admission.person as customer_id,
+                               admission.reference as order_id, admission.quantity,
                                sale_order.status as order_status,
-                               place.admitted_at as since, sale_order.payment_due_at
-                        from place
+                               admission.admitted_at as since, sale_order.payment_due_at
+                        from admission
                         join pool_item using (pool_id, item)
-                        join sale_order on sale_order.id = place.reference and sale_id = :sale
+                        join sale_order on sale_order.id = admission.reference and sale_id = :sale
                         where item_id = :sale
-                          and place.state = 'ADMITTED'
+                          and admission.state = 'ADMITTED'
                           and (:after::uuid is null
-                               or place.number > (select min(number)
-                                                  from place
+                               or admission.number > (select min(number)
+                                                  from admission
                                                   where reference = :after::uuid))
-                        order by place.number
+                        order by admission.number
                         offset :offset
                         limit :size
                         """)
@@ -138,8 +138,8 @@ public class EntryHistoryRepository implements RetentionPolicyProvider {
     public long countHolders(SaleId sale) {
         return jdbc.sql(
                         """
-                        select count(*) from place join pool_item using (pool_id, item)
-                        where item_id = :sale and place.state = 'ADMITTED'
+                        select count(*) from admission join pool_item using (pool_id, item)
+                        where item_id = :sale and admission.state = 'ADMITTED'
                         """)
                 .param("sale", sale.value())
                 .query(Long.class)

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Adds refusals and waitlist places to the [EntryHistoryRepository] in the background
+/// Adds refusals and waitlist positions to the [EntryHistoryRepository] in the background
 /// (write-behind), with one statement for all that are queued. It retries while the database is
 /// slow or down. No order depends on these rows: results that do not fit the queue are counted and
 /// dropped.

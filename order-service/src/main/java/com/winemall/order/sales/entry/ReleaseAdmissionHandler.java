@@ -143,10 +143,10 @@ class ReleaseAdmissionHandler implements PoolOwner {
                 now);
     }
 
-    private void recordWaiting(WaitlistPosition place, Instant now) {
+    private void recordWaiting(WaitlistPosition position, Instant now) {
         historyWriter.add(
-                new SaleId(place.poolId()),
-                new CustomerId(place.person()),
+                new SaleId(position.poolId()),
+                new CustomerId(position.person()),
                 EntryOutcome.WAITLISTED,
                 now);
     }
@@ -167,7 +167,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
                                             it.quantity()))
                             .toList(),
                     null,
-                    TEXTS.forUnknownReader(shop.get(), "release.placeLost"));
+                    TEXTS.forUnknownReader(shop.get(), "release.admissionLost"));
         }
     }
 
@@ -228,14 +228,14 @@ class ReleaseAdmissionHandler implements PoolOwner {
                                         Collectors.toList()));
         outbox.add(
                 byCustomer.values().stream()
-                        .map(places -> SaleChangeService.outgoing(closed(places, now)))
+                        .map(lines -> SaleChangeService.outgoing(closed(lines, now)))
                         .toList());
         left(admissions);
     }
 
     /// One mail covers all waitlists that end together, and then names no wine.
-    private WaitlistClosed closed(List<Admission> places, Instant now) {
-        var first = places.getFirst();
+    private WaitlistClosed closed(List<Admission> lines, Instant now) {
+        var first = lines.getFirst();
         var release = releaseOf(first.itemKey());
         return new WaitlistClosed(
                 new SaleId(first.poolId()),
@@ -243,7 +243,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
                 first.ticket(),
                 release.plan().name(),
                 now,
-                places.size() == 1 ? release.wine() : null);
+                lines.size() == 1 ? release.wine() : null);
     }
 
     private Sale releaseOf(ItemKey item) {

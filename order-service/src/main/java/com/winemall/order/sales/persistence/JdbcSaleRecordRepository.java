@@ -47,7 +47,7 @@ record JdbcSaleRecordRepository(
     public boolean hasCustomers() {
         return isTrue(
                 """
-                select exists (select from place join pool_item using (pool_id, item) where item_id = :id)
+                select exists (select from admission join pool_item using (pool_id, item) where item_id = :id)
                     or exists (select from lot join sale on offer_id = pool_id and item_position = any(items)
                                where id = :id and lot.state <> 'LEFT')
                     or exists (select from sale_order where sale_id = :id)
@@ -59,8 +59,8 @@ record JdbcSaleRecordRepository(
     public boolean hasWaitingCustomers() {
         return isTrue(
                 """
-                select exists (select from place join pool_item using (pool_id, item)
-                               where item_id = :id and place.state = 'WAITLISTED')
+                select exists (select from admission join pool_item using (pool_id, item)
+                               where item_id = :id and admission.state = 'WAITLISTED')
                     or exists (select from lot join sale on offer_id = pool_id and item_position = any(items)
                                where id = :id and lot.state = 'UNDRAWN')
                 """);
@@ -70,8 +70,8 @@ record JdbcSaleRecordRepository(
     public List<CustomerId> participants(@Nullable UUID after, int max) {
         return sql("""
         select customer_id
-        from (select person as customer_id from place join pool_item using (pool_id, item)
-              where item_id = :id and place.state <> 'REFUSED'
+        from (select person as customer_id from admission join pool_item using (pool_id, item)
+              where item_id = :id and admission.state <> 'REFUSED'
               union
               select person from lot join sale on offer_id = pool_id and item_position = any(items)
               where id = :id and lot.state = 'UNDRAWN'

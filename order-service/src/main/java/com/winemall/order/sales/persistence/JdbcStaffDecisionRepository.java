@@ -30,7 +30,7 @@ class JdbcStaffDecisionRepository implements StaffDecisionRepository {
                             select :id, :offer, :user
                             where not exists (select from entrant)
                               and (exists (select from lot where pool_id = :offer)
-                                   or exists (select from place where pool_id = :offer)))
+                                   or exists (select from admission where pool_id = :offer)))
                         select not exists (select from entrant)
                         """
                                 .formatted(entriesIn(":offer")))
@@ -94,7 +94,7 @@ class JdbcStaffDecisionRepository implements StaffDecisionRepository {
         union all
         select from lot where pool_id = %1$s and person = :user and state = 'UNDRAWN'
         union all
-        select from place where pool_id = %1$s and person = :user and state in ('WAITLISTED', 'ADMITTED')
+        select from admission where pool_id = %1$s and person = :user and state in ('WAITLISTED', 'ADMITTED')
         """
                 .formatted(offer);
     }

@@ -17,15 +17,15 @@ class SaleInvariants {
                 """
                 select pool.pool_id,
                        pool.item_id || ' has ' || pool.quantity || ', counts ' || pool.taken
-                       || ', its admissions have ' || coalesce(sum(place.quantity - given_back), 0)
+                       || ', its admissions have ' || coalesce(sum(admission.quantity - given_back), 0)
                 from pool_item pool
-                left join place
-                    on place.pool_id = pool.pool_id and place.item = pool.item
-                       and place.state in ('ADMITTED', 'SOLD')
+                left join admission
+                    on admission.pool_id = pool.pool_id and admission.item = pool.item
+                       and admission.state in ('ADMITTED', 'SOLD')
                 where (:all or pool.pool_id = any(:ids::uuid[]) or item_id = any(:ids::uuid[]))
                 group by pool.item_id
-                having coalesce(sum(place.quantity - given_back), 0) > pool.quantity + pool.overdrawn
-                    or coalesce(sum(place.quantity - given_back), 0) <> pool.taken
+                having coalesce(sum(admission.quantity - given_back), 0) > pool.quantity + pool.overdrawn
+                    or coalesce(sum(admission.quantity - given_back), 0) <> pool.taken
                 """);
     }
 
@@ -79,16 +79,16 @@ class SaleInvariants {
         return new Invariant(
                 AuditRule.ENTRIES_WITHIN_LIMIT,
                 """
-                select place.pool_id,
-                       place.pool_id || ': ' || place.person || ' has ' || count(*) || ' entries, '
-                       || sum(place.quantity) || ' units'
-                from place
+                select admission.pool_id,
+                       admission.pool_id || ': ' || admission.person || ' has ' || count(*) || ' entries, '
+                       || sum(admission.quantity) || ' units'
+                from admission
                 join pool_item pool using (pool_id, item)
-                where place.state in ('WAITLISTED', 'ADMITTED', 'SOLD')
-                  and (:all or place.pool_id = any(:ids::uuid[]) or item_id = any(:ids::uuid[]))
-                group by place.pool_id, place.item, place.person, pool.per_person
-                having count(*) filter (where place.state <> 'SOLD') > 1
-                    or sum(place.quantity) > pool.per_person
+                where admission.state in ('WAITLISTED', 'ADMITTED', 'SOLD')
+                  and (:all or admission.pool_id = any(:ids::uuid[]) or item_id = any(:ids::uuid[]))
+                group by admission.pool_id, admission.item, admission.person, pool.per_person
+                having count(*) filter (where admission.state <> 'SOLD') > 1
+                    or sum(admission.quantity) > pool.per_person
                 """);
     }
 
@@ -97,15 +97,15 @@ class SaleInvariants {
         return new Invariant(
                 AuditRule.ADMISSION_MATCHES_ORDER,
                 """
-                select coalesce(place.reference, ordered.id),
-                       coalesce(place.reference, ordered.id) || ' is '
+                select coalesce(admission.reference, ordered.id),
+                       coalesce(admission.reference, ordered.id) || ' is '
                        || coalesce(ordered.status, 'no order') || ', its admission '
-                       || coalesce(place.state, 'missing')
-                from (select reference, item_id, place.state
-                      from place join pool_item using (pool_id, item)
-                      where number is not null and place.state <> 'REFUSED'
+                       || coalesce(admission.state, 'missing')
+                from (select reference, item_id, admission.state
+                      from admission join pool_item using (pool_id, item)
+                      where number is not null and admission.state <> 'REFUSED'
                         and (:all or pool_id = any(:ids::uuid[])
-                                  or reference = any(:ids::uuid[]))) as place
+                                  or reference = any(:ids::uuid[]))) as admission
                 full join (select id, status, is_unpaid, is_ended, is_cancelled, has_units, sale_id,
                                   is_reopened
                            from sale_order
@@ -113,9 +113,9 @@ class SaleInvariants {
                            where (select kind from sale where sale.id = sale_order.sale_id) = 'RELEASE'
                              and (:all or offer_id = any(:ids::uuid[])
                                        or id = any(:ids::uuid[]))) as ordered
-                    on ordered.id = place.reference and ordered.sale_id = place.item_id
+                    on ordered.id = admission.reference and ordered.sale_id = admission.item_id
                 where not coalesce(
-                          case coalesce(place.state, 'NONE')
+                          case coalesce(admission.state, 'NONE')
                               -- It grants an allocation request, or was refused when it should.
                               when 'NONE' then is_ended and ordered.status <> 'TIMEOUT'
                                   or exists (select from allocation_request where order_id = ordered.id)

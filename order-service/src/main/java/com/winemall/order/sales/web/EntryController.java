@@ -102,7 +102,7 @@ class EntryController {
                     of each wine and joins the waitlist for each sold-out wine; reusing an
                     admission's key with an added wine then returns the original admission. A wine
                     that is cancelled or awaiting stock counts as sold out and has no waitlist. Each
-                    filled waitlist place becomes a separate order. The top-level `position` in the
+                    filled waitlist position becomes a separate order. The top-level `position` in the
                     response is the best position across `items`.
 
                     **Minimum order.** `BELOW_MINIMUM` includes the `minimumBottles` that currently
@@ -110,7 +110,7 @@ class EntryController {
                     has bought and could still get. Other customers' unpaid orders do not lower it,
                     because their bottles may be released. Only bottles that the entry would get
                     immediately count towards it. Draw entries are checked on submission, and
-                    waitlist places have no minimum.
+                    waitlist positions have no minimum.
 
                     **Ballots** return 202 `IN_LOTTERY`. The entry replaces the customer's previous
                     one, and a receipt is emailed unless nothing changed. `SALE_NOT_OPEN` also

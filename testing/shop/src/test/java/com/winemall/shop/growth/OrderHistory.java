@@ -183,15 +183,15 @@ final class OrderHistory {
         addPools("order-service", release, IN_SALE);
     }
 
-    private void addPools(String service, String pool, String places) {
+    private void addPools(String service, String pool, String admissions) {
         var ofPool = "pool_id = '%s'".formatted(pool);
         copy(service, "pool", ofPool, EACH_SALE, Map.of("state", "'SETTLED'"));
         copy(service, "pool_item", ofPool, EACH_SALE, Map.of("state", "'SETTLED'"));
         copy(
                 service,
-                "place",
+                "admission",
                 ofPool,
-                places,
+                admissions,
                 Map.of("ticket", "n", "number", "n", "reference", COPY_ID, "untold_epoch", "null"));
     }
 

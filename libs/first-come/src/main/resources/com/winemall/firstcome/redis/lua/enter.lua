@@ -334,7 +334,7 @@ local function new_admission(arrival, own, line, units)
 end
 
 -- Admits the person to the `granted` units, and to the waitlists of the lines `to_waitlist`.
-local function give_places(arrival, own, granted, to_waitlist)
+local function admit_or_waitlist(arrival, own, granted, to_waitlist)
   local person, admissions = arrival.person, {}
   newcomers[person] = nil
   redis.call('SREM', UNTOLD, person)
@@ -348,7 +348,7 @@ local function give_places(arrival, own, granted, to_waitlist)
   for _, line in ipairs(to_waitlist) do
     local it, kept = new_admission(arrival, own, line, line.quantity), kept_at(line, now)
     if #admissions > 0 then
-      -- A place on a waitlist is admitted on its own, so it needs a UUID of its own.
+      -- A position on a waitlist is admitted on its own, so it needs a UUID of its own.
       it.reference = string.sub(it.reference, 1, 24) .. string.sub(redis.sha1hex(of(it.item, it.reference)), 1, 12)
     end
     if kept > 0 then
@@ -394,7 +394,7 @@ local function decide_lines(arrival, asked, own)
   end
   return #granted > 0 and reply_below_minimum(arrival, own, now)
     or not arrival.is_drawn and reply_of_entry_queue(arrival)
-    or give_places(arrival, own, granted, to_waitlist)
+    or admit_or_waitlist(arrival, own, granted, to_waitlist)
 end
 
 -- A paused pool still takes lots for its next wave.

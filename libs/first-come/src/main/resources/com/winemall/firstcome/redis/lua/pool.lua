@@ -12,7 +12,7 @@ local POOL, PEOPLE, WAITLIST, ENTRIES, ENDED, ANSWERS, ENTRY_QUEUE, SECONDS, LOT
 -- SECONDS  hash: 'second:code' → counter
 -- LOTS     sorted set: the lots that have yet to be drawn, by their opening
 -- LOT_ARRIVALS  hash: lot → the arrival that its draw will decide, as JSON
--- UNTOLD   set: the people who got a place in a draw, and have not asked for it yet
+-- UNTOLD   set: the people who were admitted in a draw, and have not asked for it yet
 --
 -- An item is its position, from 0. Its counters in POOL, and its people in PEOPLE, WAITLIST and ANSWERS, have the
 -- names that `of` makes.

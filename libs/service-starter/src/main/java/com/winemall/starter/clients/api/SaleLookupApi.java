@@ -25,7 +25,7 @@ public interface SaleLookupApi {
     List<SaleProgress> recent();
 
     /// Returns the IDs of the sales that have not closed and in which the customer has an entry, a
-    /// waitlist place, or an order that is neither handed over nor ended.
+    /// waitlist position, or an order that is neither handed over nor ended.
     @GetExchange("/lookups/customers/{id}/running-sales")
     List<UUID> runningSalesOf(@PathVariable UUID id);
 

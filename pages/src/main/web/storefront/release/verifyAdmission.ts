@@ -151,7 +151,7 @@ async function verifyLot(
 
 /** Checks the receipt of an admission or of a lot against the published logs of a sale.
  * @param announced the hash of the lottery's secret that the sale has shown */
-export async function verifyPlace(
+export async function verifyAdmission(
   sale: string,
   receipt: string,
   log: string,

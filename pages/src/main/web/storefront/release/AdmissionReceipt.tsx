@@ -3,7 +3,7 @@ import { shop } from "../../common/shop";
 
 const text = messages.release;
 
-export const PlaceReceipt = ({ receipt }: { receipt: string }) => (
+export const AdmissionReceipt = ({ receipt }: { receipt: string }) => (
   <p class="soft">
     <a
       href={`data:application/jose,${encodeURIComponent(receipt)}`}

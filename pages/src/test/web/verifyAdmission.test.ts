@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { verifyPlace } from "../../main/web/storefront/release/verifyPlace";
+import { verifyAdmission } from "../../main/web/storefront/release/verifyAdmission";
 
 const START = "2026-01-01T10:00:00Z";
 /** With this secret, the lot of "worse" ranks behind the others. */
@@ -29,7 +29,7 @@ async function verdict(claims: object, admissions: object[], lots: object[] = []
     .map((it) => btoa(JSON.stringify(it)))
     .join(".");
   const signature = new Uint8Array(await crypto.subtle.sign(es256, keys.privateKey, bytes(signed)));
-  const result = await verifyPlace(
+  const result = await verifyAdmission(
     "sale",
     `${signed}.${btoa(String.fromCharCode(...signature))}`,
     await chained(admissions, "admitted"),
