@@ -783,8 +783,8 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/OrderLine"
-          couponCode:
-            $ref: "#/components/schemas/CouponCode"
+          promoCode:
+            $ref: "#/components/schemas/PromoCode"
           whenOutOfStock:
             $ref: "#/components/schemas/WhenOutOfStock"
           saleId:
@@ -833,7 +833,7 @@ components:
                 quantity: 2
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
-            couponCode: K7QW-3MXP-9TRE
+            promoCode: K7QW-3MXP-9TRE
             whenOutOfStock: BACKORDER
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             paymentWindow: PT5M
@@ -1647,7 +1647,7 @@ components:
           - left
           - total
           - reducedAt
-          - couponLapsed
+          - promoCodeLapsed
         properties:
           orderId:
             $ref: "#/components/schemas/OrderId"
@@ -1677,7 +1677,7 @@ components:
             type: integer
             format: int64
             description: "the price increase of the remaining items, in minor units, because they no longer reach the coupon minimum or the free delivery threshold; absent if there is none"
-          couponLapsed:
+          promoCodeLapsed:
             type: boolean
             description: "whether the order has lost all of its discount in this way, so that its coupon is to be returned"
       bindings:
@@ -1708,7 +1708,7 @@ components:
                 writtenOff: 1
             total: 850000
             reducedAt: "2026-01-02T03:04:05.006007Z"
-            couponLapsed: false
+            promoCodeLapsed: false
         - name: cases
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1728,7 +1728,7 @@ components:
                 packSize: 6
             total: 1200000
             reducedAt: "2026-01-02T03:04:05.006007Z"
-            couponLapsed: false
+            promoCodeLapsed: false
         - name: repriced
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -1750,7 +1750,7 @@ components:
             total: 850000
             reducedAt: "2026-01-02T03:04:05.006007Z"
             repriced: 45000
-            couponLapsed: true
+            promoCodeLapsed: true
     AddressChanged:
       name: AddressChanged
       description: "The delivery address, courier note or pick-up store of a paid order changed. An order that was ready for pick-up is being prepared again."
@@ -3974,10 +3974,10 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-          couponCode:
-            title: CouponCode
+          promoCode:
+            title: PromoCode
             allOf:
-              - $ref: "#/components/schemas/CouponCode"
+              - $ref: "#/components/schemas/PromoCode"
             description: the code in the order; without a discount if the coupon was no longer valid when the order left the backorder queue
           subtotal:
             type: integer
@@ -3997,7 +3997,7 @@ components:
             type: string
             format: date-time
             description: the payment deadline
-          couponMinimum:
+          promoCodeMinimum:
             type: integer
             format: int64
             description: "the subtotal that the redeemed coupon requires, in minor units; absent if there is none"
@@ -4033,7 +4033,7 @@ components:
                   en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
-            couponCode: K7QW-3MXP-9TRE
+            promoCode: K7QW-3MXP-9TRE
             subtotal: 989000
             discount: 50000
             total: 939000
@@ -4076,13 +4076,13 @@ components:
                   en: Chablis "Les Clos"
                 unitPrice: 89000
                 quantity: 1
-            couponCode: K7QW-3MXP-9TRE
+            promoCode: K7QW-3MXP-9TRE
             subtotal: 989000
             discount: 50000
             total: 939000
             reservedAfterWait: false
             paymentDueAt: "2026-01-02T03:30:00Z"
-            couponMinimum: 300000
+            promoCodeMinimum: 300000
             saleId: "0199a0b0-0000-7000-8000-000000000005"
             won: true
     OrderBackordered:
@@ -4272,11 +4272,11 @@ components:
             items:
               $ref: "#/components/schemas/Shortage"
             description: "the lines without enough stock, for STOCK_OUT and PRODUCT_NOT_FOUND"
-          couponProblem:
-            title: CouponProblem
+          promoCodeProblem:
+            title: PromoCodeProblem
             allOf:
-              - $ref: "#/components/schemas/CouponProblem"
-            description: "the rejection reason, for COUPON_REJECTED"
+              - $ref: "#/components/schemas/PromoCodeProblem"
+            description: "the rejection reason, for PROMO_CODE_REJECTED"
           note:
             type: string
             description: the customer's or operator's comment
@@ -4311,14 +4311,14 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 4
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            reason: COUPON_REJECTED
+            reason: PROMO_CODE_REJECTED
             shortages:
               - productId: "0199a0b0-0000-7000-8000-000000000003"
                 title:
                   en: 샤또 마고 2015
                 requested: 2
                 available: 1
-            couponProblem: BELOW_MINIMUM
+            promoCodeProblem: BELOW_MINIMUM
             note: was told on the telephone
             at: "2026-01-02T03:04:05.006007Z"
             message: We are sorry.
@@ -5855,7 +5855,7 @@ components:
           - commandId
           - orderId
           - customerId
-          - couponCode
+          - promoCode
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
@@ -5863,8 +5863,8 @@ components:
             $ref: "#/components/schemas/OrderId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
-          couponCode:
-            $ref: "#/components/schemas/CouponCode"
+          promoCode:
+            $ref: "#/components/schemas/PromoCode"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5878,7 +5878,7 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/check-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            couponCode: K7QW-3MXP-9TRE
+            promoCode: K7QW-3MXP-9TRE
     RedeemCoupon:
       name: RedeemCoupon
       description: Redeem the coupon for the order.
@@ -5896,7 +5896,7 @@ components:
           - commandId
           - orderId
           - customerId
-          - couponCode
+          - promoCode
           - subtotal
         properties:
           commandId:
@@ -5905,8 +5905,8 @@ components:
             $ref: "#/components/schemas/OrderId"
           customerId:
             $ref: "#/components/schemas/CustomerId"
-          couponCode:
-            $ref: "#/components/schemas/CouponCode"
+          promoCode:
+            $ref: "#/components/schemas/PromoCode"
           subtotal:
             type: integer
             format: int64
@@ -5924,7 +5924,7 @@ components:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-            couponCode: K7QW-3MXP-9TRE
+            promoCode: K7QW-3MXP-9TRE
             subtotal: 989000
     ReturnCoupon:
       name: ReturnCoupon
@@ -5942,14 +5942,14 @@ components:
         required:
           - commandId
           - orderId
-          - couponCode
+          - promoCode
         properties:
           commandId:
             $ref: "#/components/schemas/CommandId"
           orderId:
             $ref: "#/components/schemas/OrderId"
-          couponCode:
-            $ref: "#/components/schemas/CouponCode"
+          promoCode:
+            $ref: "#/components/schemas/PromoCode"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5962,7 +5962,7 @@ components:
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/apply-coupon/compensate"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
-            couponCode: K7QW-3MXP-9TRE
+            promoCode: K7QW-3MXP-9TRE
     CouponAssigned:
       name: CouponAssigned
       description: "A user received a coupon, at once or after waiting on the waitlist."
@@ -5994,7 +5994,7 @@ components:
             type: integer
             format: int64
           couponCode:
-            $ref: "#/components/schemas/CouponCode"
+            $ref: "#/components/schemas/PromoCode"
           campaignName:
             type: string
           fromWaitlist:
@@ -6640,7 +6640,7 @@ components:
           orderId:
             $ref: "#/components/schemas/OrderId"
           problem:
-            $ref: "#/components/schemas/CouponProblem"
+            $ref: "#/components/schemas/PromoCodeProblem"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -7466,7 +7466,7 @@ components:
       type: string
       enum:
         - STOCK_OUT
-        - COUPON_REJECTED
+        - PROMO_CODE_REJECTED
         - PRODUCT_NOT_FOUND
         - PAYMENT_TIMEOUT
         - CUSTOMER_REQUEST
@@ -7499,12 +7499,12 @@ components:
           type: string
           description: "a language code, such as `ko` or `en`"
       description: The contact details of a customer whose account was deleted.
-    CouponCode:
-      title: CouponCode
+    PromoCode:
+      title: PromoCode
       type: string
       description: "The code of a user's own coupon, or a discount code that any customer can use."
-    CouponProblem:
-      title: CouponProblem
+    PromoCodeProblem:
+      title: PromoCodeProblem
       type: string
       enum:
         - UNKNOWN
@@ -7513,7 +7513,7 @@ components:
         - EXPIRED
         - NOT_YET_VALID
         - BELOW_MINIMUM
-      description: Why a coupon was rejected.
+      description: Why a promo code was rejected.
     CustomerGroupId:
       title: CustomerGroupId
       type: string

@@ -2495,7 +2495,7 @@ paths:
   /api/coupons:
     get:
       description: |-
-        To redeem a coupon, send its code as an order's `couponCode`.
+        To redeem a coupon, send its code as an order's `promoCode`.
 
         **Roles:** `CUSTOMER`.
       operationId: ownCouponOwn
@@ -3657,7 +3657,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        Any customer can send the code as an order's `couponCode`. To change its terms, close it and create it again.
+        Any customer can send the code as an order's `promoCode`. To change its terms, close it and create it again.
 
         **Roles:** `ADMIN`.
 
@@ -7036,7 +7036,7 @@ paths:
           - boolean
           - "null"
       - description: "The search text: an order number, an order, customer, product\
-          \ or sale ID, a coupon code, a tracking number, or part of a wine's name."
+          \ or sale ID, a promo code, a tracking number, or part of a wine's name."
         in: query
         name: q
         required: false
@@ -12692,7 +12692,7 @@ paths:
           - "null"
           enum:
           - STOCK_OUT
-          - COUPON_REJECTED
+          - PROMO_CODE_REJECTED
           - PRODUCT_NOT_FOUND
           - PAYMENT_TIMEOUT
           - CUSTOMER_REQUEST
@@ -12703,7 +12703,7 @@ paths:
           - WAIT_EXPIRED
           - SOLD_AT_POS
       - description: "An order ID or its last eight characters, a customer or product\
-          \ ID, a coupon code, or part of a product name or cancellation reason."
+          \ ID, a promo code, or part of a product name or cancellation reason."
         in: query
         name: q
         required: false
@@ -16586,7 +16586,7 @@ components:
           description: The cancellation reason; present only for a cancellation.
           enum:
           - STOCK_OUT
-          - COUPON_REJECTED
+          - PROMO_CODE_REJECTED
           - PRODUCT_NOT_FOUND
           - PAYMENT_TIMEOUT
           - CUSTOMER_REQUEST
@@ -19957,7 +19957,7 @@ components:
       properties:
         code:
           type: string
-          description: The code to send as an order's `couponCode`.
+          description: The code to send as an order's `promoCode`.
         discount:
           $ref: "#/components/schemas/Discount"
           description: The discount on an order's subtotal; a percentage is rounded
@@ -22698,7 +22698,7 @@ components:
           description: "The cancellation reason, if any."
           enum:
           - STOCK_OUT
-          - COUPON_REJECTED
+          - PROMO_CODE_REJECTED
           - PRODUCT_NOT_FOUND
           - PAYMENT_TIMEOUT
           - CUSTOMER_REQUEST
@@ -23868,7 +23868,7 @@ components:
           description: "The minimum age that the customer confirmed, in years."
           maximum: 25
           minimum: 18
-        couponCode:
+        promoCode:
           type: string
           description: "The code of one of the customer's coupons, or a discount code."
           maxLength: 64
@@ -24854,10 +24854,10 @@ components:
           format: date-time
           description: "When items were removed from the paid order, which must then\
             \ be repacked."
-        couponCode:
+        promoCode:
           type: string
-          description: The order's coupon code.
-        couponLapsed:
+          description: The order's promo code.
+        promoCodeLapsed:
           type: boolean
           description: True if the order has fallen below its coupon's minimum; otherwise
             absent.
@@ -24955,7 +24955,7 @@ components:
           description: Why the order ended without being fulfilled.
           enum:
           - STOCK_OUT
-          - COUPON_REJECTED
+          - PROMO_CODE_REJECTED
           - PRODUCT_NOT_FOUND
           - PAYMENT_TIMEOUT
           - CUSTOMER_REQUEST
@@ -25192,7 +25192,7 @@ components:
           description: The campaign ID.
         code:
           type: string
-          description: The code to send as an order's `couponCode`.
+          description: The code to send as an order's `promoCode`.
         discount:
           $ref: "#/components/schemas/Discount"
           description: The discount that a coupon gives.
@@ -26586,7 +26586,7 @@ components:
           description: "The cancellation reason, if any."
           enum:
           - STOCK_OUT
-          - COUPON_REJECTED
+          - PROMO_CODE_REJECTED
           - PRODUCT_NOT_FOUND
           - PAYMENT_TIMEOUT
           - CUSTOMER_REQUEST
@@ -28518,7 +28518,7 @@ components:
       type: object
       description: An order's saga.
       properties:
-        couponProblem:
+        promoCodeProblem:
           type: string
           description: "Why the coupon was rejected, if it was."
           enum:
@@ -28569,7 +28569,7 @@ components:
           description: "The cancellation reason, if any."
           enum:
           - STOCK_OUT
-          - COUPON_REJECTED
+          - PROMO_CODE_REJECTED
           - PRODUCT_NOT_FOUND
           - PAYMENT_TIMEOUT
           - CUSTOMER_REQUEST
@@ -30405,7 +30405,7 @@ components:
           - STOCK_COMMITTED
           - STOCK_LOST
           - COUPON_REDEEMED
-          - COUPON_REJECTED
+          - PROMO_CODE_REJECTED
           - COUPON_RETURNED
           - PAYMENT_REQUESTED
           - PAYMENT_EXTENDED
@@ -30459,7 +30459,7 @@ components:
           description: "The cancellation reason, if any."
           enum:
           - STOCK_OUT
-          - COUPON_REJECTED
+          - PROMO_CODE_REJECTED
           - PRODUCT_NOT_FOUND
           - PAYMENT_TIMEOUT
           - CUSTOMER_REQUEST

@@ -1081,7 +1081,7 @@ export interface components {
         AboutOrder: {
             orderId: string;
             orderNumber: string;
-            reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
         };
         AboutTest: {
             webhookId: string;
@@ -2459,7 +2459,7 @@ export interface components {
             message?: components["schemas"]["Message"];
             messageType?: string;
             note?: string;
-            reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             service?: string;
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
             step?: string;
@@ -2718,7 +2718,7 @@ export interface components {
         };
         NewOrder: {
             confirmedAge?: number;
-            couponCode?: string;
+            promoCode?: string;
             fulfilment?: components["schemas"]["NewFulfilment"];
             lines: components["schemas"]["Line"][];
             termsVersion?: string;
@@ -2919,8 +2919,8 @@ export interface components {
             conditions?: components["schemas"]["AgreedConditions"];
             confirmedAge?: number;
             contentsChangedAt?: string;
-            couponCode?: string;
-            couponLapsed?: boolean;
+            promoCode?: string;
+            promoCodeLapsed?: boolean;
             customerId?: string;
             deliveryCost: number;
             offlinePayment?: components["schemas"]["OfflinePaymentView"];
@@ -2940,7 +2940,7 @@ export interface components {
             placedAt: string;
             placedBy?: string;
             position?: number;
-            reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             refunded?: boolean;
             replaces?: string;
             shipment?: components["schemas"]["ShipmentView"];
@@ -3340,7 +3340,7 @@ export interface components {
             orderId: string;
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
-            reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             sends: components["schemas"]["MessageView"][];
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
             undoesThen: string[];
@@ -3749,7 +3749,7 @@ export interface components {
             undecided: number;
         };
         SagaView: {
-            couponProblem?: "UNKNOWN" | "NOT_YOURS" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM";
+            promoCodeProblem?: "UNKNOWN" | "NOT_YOURS" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM";
             createdAt: string;
             customerId: string;
             definitionVersion: number;
@@ -3759,7 +3759,7 @@ export interface components {
             orderId: string;
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
-            reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             shortages?: components["schemas"]["Shortage"][];
             since: string;
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
@@ -4167,13 +4167,13 @@ export interface components {
             amount?: number;
             at: string;
             bottles?: number;
-            code: "ORDER_PLACED" | "ORDER_OVERDUE" | "CANCELLATION_REQUESTED" | "SOLD_AT_POS" | "ORDER_CANCELLED" | "ORDER_PARTIALLY_CANCELLED" | "ORDER_IS_REPLACEMENT" | "STOCK_RESERVED" | "BACKORDERED" | "BACKORDER_FILLED" | "STOCK_REJECTED" | "STOCK_RELEASED" | "STOCK_COMMITTED" | "STOCK_LOST" | "COUPON_REDEEMED" | "COUPON_REJECTED" | "COUPON_RETURNED" | "PAYMENT_REQUESTED" | "PAYMENT_EXTENDED" | "PAYMENT_TIMED_OUT" | "PAYMENT_AUTHORIZED" | "PAYMENT_CAPTURED" | "PAYMENT_REFUNDED" | "PAYMENT_CHARGED_BACK" | "REFUND_FAILED" | "PAY_AT_PICKUP_CHOSEN" | "PAY_BY_TRANSFER_CHOSEN" | "MONEY_RECEIVED" | "MONEY_GIVEN_BACK" | "MONEY_CORRECTED" | "OFFLINE_PAYMENT_ACCEPTED" | "OFFLINE_PAYMENT_COMPLETED" | "OFFLINE_PAYMENT_REFUNDED" | "ADDRESS_CHANGED" | "ADDRESS_CHANGED_BY_STAFF" | "ADDED_TO_BOX" | "SHIPPED" | "SHIPMENT_CORRECTED" | "SHIPMENT_WITHDRAWN" | "DELIVERED" | "DELIVERY_WITHDRAWN" | "PICKUP_READY" | "PICKUP_EXTENDED" | "PICKUP_WITHDRAWN" | "STORE_MOVED" | "COLLECTED" | "WITHDRAWAL_REQUESTED" | "WITHDRAWAL_REFUSED" | "WITHDRAWAL_CANCELLED";
+            code: "ORDER_PLACED" | "ORDER_OVERDUE" | "CANCELLATION_REQUESTED" | "SOLD_AT_POS" | "ORDER_CANCELLED" | "ORDER_PARTIALLY_CANCELLED" | "ORDER_IS_REPLACEMENT" | "STOCK_RESERVED" | "BACKORDERED" | "BACKORDER_FILLED" | "STOCK_REJECTED" | "STOCK_RELEASED" | "STOCK_COMMITTED" | "STOCK_LOST" | "COUPON_REDEEMED" | "PROMO_CODE_REJECTED" | "COUPON_RETURNED" | "PAYMENT_REQUESTED" | "PAYMENT_EXTENDED" | "PAYMENT_TIMED_OUT" | "PAYMENT_AUTHORIZED" | "PAYMENT_CAPTURED" | "PAYMENT_REFUNDED" | "PAYMENT_CHARGED_BACK" | "REFUND_FAILED" | "PAY_AT_PICKUP_CHOSEN" | "PAY_BY_TRANSFER_CHOSEN" | "MONEY_RECEIVED" | "MONEY_GIVEN_BACK" | "MONEY_CORRECTED" | "OFFLINE_PAYMENT_ACCEPTED" | "OFFLINE_PAYMENT_COMPLETED" | "OFFLINE_PAYMENT_REFUNDED" | "ADDRESS_CHANGED" | "ADDRESS_CHANGED_BY_STAFF" | "ADDED_TO_BOX" | "SHIPPED" | "SHIPMENT_CORRECTED" | "SHIPMENT_WITHDRAWN" | "DELIVERED" | "DELIVERY_WITHDRAWN" | "PICKUP_READY" | "PICKUP_EXTENDED" | "PICKUP_WITHDRAWN" | "STORE_MOVED" | "COLLECTED" | "WITHDRAWAL_REQUESTED" | "WITHDRAWAL_REFUSED" | "WITHDRAWAL_CANCELLED";
             data: {
                 [key: string]: unknown;
             };
             detail: string;
             outcome: "DONE" | "WAITING" | "REFUSED" | "ENDED";
-            reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
+            reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             step: string;
             superseded?: boolean;
         };
@@ -9203,7 +9203,7 @@ export interface operations {
                 state?: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED" | null;
                 phase?: "RUNNING" | "COMPENSATING" | "COMPENSATED" | null;
                 stuck?: boolean | null;
-                reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | null;
+                reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS" | null;
                 q?: string | null;
                 page?: number;
                 size?: number;

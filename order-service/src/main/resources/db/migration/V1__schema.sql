@@ -39,7 +39,7 @@ create table customer_order (
 
     -- Its bill.
     lines                jsonb       not null,
-    coupon_code          text,
+    promo_code          text,
     subtotal             bigint      not null default 0,
     discount             bigint      not null default 0,
     delivery_cost        bigint      not null default 0,
@@ -503,12 +503,12 @@ create table customer_spending (
 create index customer_spending_spent on customer_spending (test, spent desc, customer_id);
 create index customer_spending_last_order on customer_spending (test, last_order_at desc, customer_id);
 
--- The keys by which OrderSearchSql finds an order: its number, its coupon code, the IDs of its
+-- The keys by which OrderSearchSql finds an order: its number, its promo code, the IDs of its
 -- wines, and the ends of its tracking numbers. PL/pgSQL keeps its plans between statements.
-create function order_search_keys(id uuid, coupon_code text, lines jsonb, parcels jsonb)
+create function order_search_keys(id uuid, promo_code text, lines jsonb, parcels jsonb)
     returns text[] language plpgsql immutable as $$
 declare
-    keys text[] := array[right(id::text, 8), lower(coupon_code)];
+    keys text[] := array[right(id::text, 8), lower(promo_code)];
 begin
     for i in 0 .. jsonb_array_length(lines) - 1 loop
         keys := keys || (lines -> i ->> 'productId');
@@ -540,7 +540,7 @@ create index customer_order_refunded on customer_order (number, id) where refund
 
 -- Every search reads the whole pending list, so it is kept short.
 create index customer_order_search on customer_order
-    using gin (order_search_keys(id, coupon_code, lines, parcels))
+    using gin (order_search_keys(id, promo_code, lines, parcels))
     with (gin_pending_list_limit = 128)
     where status not in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING');
 

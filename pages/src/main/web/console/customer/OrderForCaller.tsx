@@ -31,14 +31,14 @@ export function OrderForCaller({ customer, onPlaced }: { customer: User; onPlace
     setPlaced(undefined);
   };
   const submit = (event: SubmitEvent) => {
-    const { couponCode, backorder } = fieldsOf(event);
+    const { promoCode, backorder } = fieldsOf(event);
     const body: NewOrder = {
       lines: lines.map(({ wine, quantity }) => ({
         productId: wine.id,
         quantity,
         shownPrice: wine.price,
       })),
-      ...(couponCode && { couponCode }),
+      ...(promoCode && { promoCode }),
       ...(backorder && { whenOutOfStock: "BACKORDER" }),
     };
     void run(async () => {
@@ -80,7 +80,7 @@ export function OrderForCaller({ customer, onPlaced }: { customer: User; onPlace
             ) : (
               <p class="notice warning">{words.tooFew}</p>
             ))}
-          <Field name="couponCode" label={words.couponCode} maxLength={64} />
+          <Field name="promoCode" label={words.promoCode} maxLength={64} />
           <label class="check">
             <input type="checkbox" required />
             <span>{words.asked({ name: customer.name })}</span>

@@ -67,12 +67,12 @@ export function Bill({ order, refunds }: { order: Order; refunds: Refund[] }) {
 
 const Total = ({ order, isReduced }: { order: Order; isReduced: boolean }) => (
   <>
-    {(order.discount > 0 || order.couponCode) && (
+    {(order.discount > 0 || order.promoCode) && (
       <div>
         <dt>
-          {order.couponCode ? text.coupon : text.orderDiscount}{" "}
-          {order.couponCode && <code>{order.couponCode}</code>}
-          {order.couponLapsed && <div class="soft">{text.couponLapsed}</div>}
+          {order.promoCode ? text.coupon : text.orderDiscount}{" "}
+          {order.promoCode && <code>{order.promoCode}</code>}
+          {order.promoCodeLapsed && <div class="soft">{text.promoCodeLapsed}</div>}
         </dt>
         <dd>{order.discount > 0 ? `−${money(order.discount)}` : "–"}</dd>
       </div>

@@ -67,7 +67,7 @@ export function OrderPage({ id }: { id: string }) {
     void (await Promise.all(
       [saga, order, refunds, loadedWithdrawals, replacements].map((loaded) => loaded.reload()),
     ));
-  const hasCoupon = order.data.couponCode !== undefined;
+  const hasCoupon = order.data.promoCode !== undefined;
   const title = it?.stuckReason
     ? text.orderWaits({
         id: shortId(id),

@@ -14,11 +14,11 @@ import { discountOf } from "../coupons";
 import { useBoxChoice } from "../order/Box";
 import { useMethodChoice } from "../order/useMethodChoice";
 import { useAgeConfirmation } from "../useAgeConfirmation";
-import { useCouponChoice } from "../useCouponChoice";
+import { usePromoChoice } from "../usePromoChoice";
 import { fulfilmentIn, useFulfilmentChoice } from "../useFulfilmentChoice";
 import { isInStock, type BasketLine } from "./basket";
 import { reportStock } from "./BasketLines";
-import { CouponCode } from "./CouponCode";
+import { PromoCode } from "./PromoCode";
 import { buy, interruptedPurchase, type Purchase } from "./purchase";
 import { Sum } from "./Sum";
 import { useBillingChoice } from "./useBillingChoice";
@@ -65,7 +65,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
     movesDeadline: true,
     proposed: start.saved.method,
   });
-  const coupons = useCouponChoice(subtotal);
+  const coupons = usePromoChoice(subtotal);
   const { coupon } = coupons;
   const age = useAgeConfirmation(true, start.saved.confirmedAge);
   const discount = coupon ? discountOf(coupon, subtotal) : 0;
@@ -81,7 +81,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
       if (!ended) return;
       setRefused(ended);
       onRefused();
-      if (ended.reason !== "COUPON_REJECTED") return;
+      if (ended.reason !== "PROMO_CODE_REJECTED") return;
       coupons.choose("");
       await coupons.reload();
     });
@@ -105,7 +105,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
           shownPrice: wine.price,
         })),
         ...confirmed,
-        ...(coupon && { couponCode: coupon.code }),
+        ...(coupon && { promoCode: coupon.code }),
         ...(fulfilment && { fulfilment }),
       },
       plan: { total, method: method.chosen, box: box.chosen, billingAddress: billing.address() },
@@ -142,7 +142,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
         <section class="stack summary" aria-label={orderTexts.basket.order}>
           <div class="stack" inert={isBusy}>
             {coupons.field}
-            <CouponCode {...coupons} />
+            <PromoCode {...coupons} />
           </div>
           <Sum subtotal={subtotal} discount={discount} deliveryCost={deliveryCost} total={total} />
           <div class="stack" hidden={buyer.isLoggingIn}>

@@ -76,7 +76,7 @@ export function AwaitingPayment({
         {detailOf(order, !!isDeclined, isLate)({ due })}
         {seconds > USUAL_WINDOW && ` ${text.inWords({ left: duration(seconds) })}`}
       </p>
-      {order.couponCode && order.discount === 0 && <p class="notice">{text.couponLost}</p>}
+      {order.promoCode && order.discount === 0 && <p class="notice">{text.promoCodeLost}</p>}
       {!isDeclined && <Failure of={problem} />}
       {/* Even an order with free delivery can earn the first order's delivery back. */}
       {!order.boxId && choices.isDelivery && (

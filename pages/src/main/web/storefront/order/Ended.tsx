@@ -43,7 +43,7 @@ export function Ended({ order, entries, refunds }: Props) {
           fill(text.money[moneyOf(codes)], {
             amount: money(order.total - (order.keptForBox ?? 0)),
           })}{" "}
-        {order.discount > 0 && text.couponBack}
+        {order.discount > 0 && text.promoCodeBack}
       </p>
       {order.cancellationMessage && <p class="notice">{order.cancellationMessage}</p>}
       <div class="row">

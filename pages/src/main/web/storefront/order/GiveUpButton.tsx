@@ -89,7 +89,7 @@ export function LostTerms({ order, quote }: { order: Order; quote: Quote }) {
   return (
     <>
       {quote.discountLost > 0 && (
-        <p class="notice warning">{text.losesCoupon({ discount: money(quote.discountLost) })}</p>
+        <p class="notice warning">{text.losesPromoCode({ discount: money(quote.discountLost) })}</p>
       )}
       {quote.deliveryCostAdded > 0 && (
         <p class="notice warning">{losesFreeDelivery({ cost: money(quote.deliveryCostAdded) })}</p>

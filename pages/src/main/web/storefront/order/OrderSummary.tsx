@@ -57,12 +57,12 @@ export function OrderSummary({
           {text.replacement} <a href={`/orders/${order.replaces}`}>{text.replaced}</a>
         </p>
       )}
-      {order.couponLapsed && <p class="notice">{text.couponLapsed}</p>}
+      {order.promoCodeLapsed && <p class="notice">{text.promoCodeLapsed}</p>}
       {order.total > 0 && !isNothingKept(order) && (
         <dl class="sum">
           {order.discount > 0 && (
             <div>
-              <dt>{order.couponCode ? text.coupon : text.discount}</dt>
+              <dt>{order.promoCode ? text.coupon : text.discount}</dt>
               <dd>−{amount(order.discount)}</dd>
             </div>
           )}

@@ -12,7 +12,7 @@ import { placeOrder } from "../order/placeOrder";
 import { Failure } from "../../common/Failure";
 import { logInFirst, user } from "../../common/user";
 import { useAction } from "../../common/useAction";
-import { useCouponChoice } from "../useCouponChoice";
+import { usePromoChoice } from "../usePromoChoice";
 import { soldOutTexts } from "../../messages/later";
 import { Quantity } from "../Quantity";
 import { covers } from "../coupons";
@@ -26,7 +26,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const subscription = useLoaded(isUser ? notice : undefined);
   const [wanted, want] = useState<"BACKORDER" | "NOTIFY">("BACKORDER");
   const [quantity, setQuantity] = useState(1);
-  const { coupon, field } = useCouponChoice(wine.price * quantity);
+  const { coupon, field } = usePromoChoice(wine.price * quantity);
   const age = useAgeConfirmation(covers(coupon, wine.price * quantity));
   const { isBusy, problem, run } = useAction();
   const text = soldOutTexts;
@@ -44,7 +44,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
         lines: [{ productId: wine.id, quantity, shownPrice: wine.price }],
         whenOutOfStock: "BACKORDER",
         ...confirmed,
-        ...(coupon && { couponCode: coupon.code }),
+        ...(coupon && { promoCode: coupon.code }),
       });
       go(`/orders/${id}`);
     });

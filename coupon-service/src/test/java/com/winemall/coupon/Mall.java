@@ -3,7 +3,7 @@ package com.winemall.coupon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.coupon.claim.Claim;
@@ -92,17 +92,17 @@ public class Mall {
     }
 
     /// Claims a coupon that is available.
-    public CouponCode couponOf(CampaignId campaign, CustomerId customer) {
+    public PromoCode couponOf(CampaignId campaign, CustomerId customer) {
         var answer = claim(campaign, customer);
         assertThat(answer.text("outcome")).isEqualTo("ASSIGNED");
-        return new CouponCode(answer.text("couponCode"));
+        return new PromoCode(answer.text("couponCode"));
     }
 
     public Api.Answer issue(CampaignId campaign, int quantity) {
         return admin().post(path(campaign) + "/issues", "{\"quantity\":%d}".formatted(quantity));
     }
 
-    public Api.Answer giveBack(CouponCode code, CustomerId customer) {
+    public Api.Answer giveBack(PromoCode code, CustomerId customer) {
         return api().as(customer).delete("/api/coupons/" + code);
     }
 

@@ -16,8 +16,8 @@ import static org.awaitility.Awaitility.await;
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
@@ -250,11 +250,11 @@ class NotificationServiceIT {
     void a_customer_hears_why_the_order_was_cancelled(CancelReason reason) {
         USERS.send(registered("Jane", "en"));
 
-        OUTCOMES.send(canceled(reason, List.of(), CouponProblem.EXPIRED));
+        OUTCOMES.send(canceled(reason, List.of(), PromoCodeProblem.EXPIRED));
 
         var mail = awaitMail();
         assertThat(mail.subject()).isEqualTo("[Test Cellar] Your order has been cancelled");
-        assertThat(mail.text()).contains("The coupon has expired.");
+        assertThat(mail.text()).contains("The promo code has expired.");
     }
 
     @Test
@@ -1602,7 +1602,7 @@ class NotificationServiceIT {
     }
 
     private OrderCanceled canceled(
-            CancelReason reason, List<Shortage> shortages, CouponProblem problem) {
+            CancelReason reason, List<Shortage> shortages, PromoCodeProblem problem) {
         return new OrderCanceled(order, 3, customer, reason, shortages, problem, null, DUE);
     }
 
@@ -1613,7 +1613,7 @@ class NotificationServiceIT {
                 campaign,
                 customer,
                 version,
-                new CouponCode(code),
+                new PromoCode(code),
                 "Spring",
                 fromWaitlist,
                 now.plusSeconds(3_600),

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
@@ -67,7 +67,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class OtherServices implements AutoCloseable {
 
     public static final ProductId WINE = new ProductId(UUID.randomUUID());
-    public static final CouponCode COUPON = new CouponCode("SPRING");
+    public static final PromoCode COUPON = new PromoCode("SPRING");
     public static final Duration PAYMENT_WINDOW = Duration.ofMinutes(5);
     public static final Duration UNATTENDED_PAYMENT_WINDOW = Duration.ofMinutes(10);
 
@@ -116,7 +116,7 @@ public final class OtherServices implements AutoCloseable {
     }
 
     public OrderPlaced orderOf(
-            CustomerId customer, @Nullable CouponCode coupon, WhenOutOfStock whenOutOfStock) {
+            CustomerId customer, @Nullable PromoCode coupon, WhenOutOfStock whenOutOfStock) {
         return new OrderPlaced(
                 new OrderId(UuidCreator.getTimeOrderedEpoch(clock.instant())),
                 1,
@@ -152,7 +152,7 @@ public final class OtherServices implements AutoCloseable {
                 awaitCommand(order, RedeemCoupon.class);
             }
             case ORDER_COMPLETED -> {
-                if (order.couponCode() == null) {
+                if (order.promoCode() == null) {
                     bringTo(SagaState.CHECK_STOCK, order);
                     reply(reserved(order));
                 } else {
@@ -269,7 +269,7 @@ public final class OtherServices implements AutoCloseable {
                 command(order, "apply-coupon", "forward"), order.orderId(), discount, null);
     }
 
-    public static CouponRejected couponRejected(OrderPlaced order, CouponProblem problem) {
+    public static CouponRejected couponRejected(OrderPlaced order, PromoCodeProblem problem) {
         return new CouponRejected(
                 command(order, "apply-coupon", "forward"), order.orderId(), problem);
     }

@@ -179,8 +179,8 @@ class OrderingIT {
                         "{\"lines\":[{\"quantity\":1}]}",
                         "{\"lines\":[" + line + "],\"whenOutOfStock\":\"MAYBE\"}",
                         "{\"lines\":[" + line + "," + line + "],\"whenOutOfStock\":\"BACKORDER\"}",
-                        "{\"lines\":[" + line + "],\"couponCode\":\"\"}",
-                        "{\"lines\":[" + line + "],\"couponCode\":\"" + "x".repeat(65) + "\"}",
+                        "{\"lines\":[" + line + "],\"promoCode\":\"\"}",
+                        "{\"lines\":[" + line + "],\"promoCode\":\"" + "x".repeat(65) + "\"}",
                         "garbage",
                         "",
                         "[]")) {

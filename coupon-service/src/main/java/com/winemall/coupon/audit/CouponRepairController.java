@@ -44,7 +44,7 @@ class CouponRepairController implements CouponRepairApi {
     }
 
     private boolean redeemLocked(UUID id, LostRedemption body, boolean preview) {
-        var code = NormalizedCode.of(body.couponCode()).map(NormalizedCode::symbols).orElse("");
+        var code = NormalizedCode.of(body.promoCode()).map(NormalizedCode::symbols).orElse("");
         // Commands lock the coupon, too, before they read its redemptions.
         if (!repository.lockAssigned(code)) {
             return redeemDiscountCode(id, body, preview);
@@ -59,7 +59,7 @@ class CouponRepairController implements CouponRepairApi {
     private boolean redeemDiscountCode(UUID id, LostRedemption body, boolean preview) {
         var customer = body.customerId();
         var usage =
-                discountCodes.lock(List.of(body.couponCode()), Set.of(customer)).stream()
+                discountCodes.lock(List.of(body.promoCode()), Set.of(customer)).stream()
                         .findFirst()
                         .filter(it ->
                                 it.hasUseLeftFor(customer) && !repository.hasRedemption(id, null));

@@ -26,7 +26,7 @@ class CouponRepairRepository {
         return jdbc.sql(
                         """
                         select coalesce(coupon.customer_id, redemption.redeemed_by) as customer_id,
-                               coalesce(coupon.code, discount_code.code) as coupon_code
+                               coalesce(coupon.code, discount_code.code) as promo_code
                         from redemption
                         left join coupon on coupon.code_hash = sha256(redemption.coupon_code::bytea)
                         left join discount_code on discount_code.id = redemption.discount_code_id
@@ -38,7 +38,7 @@ class CouponRepairRepository {
                         new OrderTrace(
                                 new CustomerId(row.getObject("customer_id", UUID.class)),
                                 List.of(),
-                                row.getString("coupon_code")))
+                                row.getString("promo_code")))
                 .optional()
                 .orElse(OrderTrace.NONE);
     }

@@ -1,7 +1,7 @@
 package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,7 +25,7 @@ public record DiscountCode(
     /// Codes ignore case and surrounding whitespace.
     ///
     /// @return empty if the text cannot be a discount code
-    public static Optional<String> normalise(CouponCode typed) {
+    public static Optional<String> normalise(PromoCode typed) {
         return Optional.of(typed.value().strip())
                 .filter(PATTERN.asMatchPredicate())
                 .map(code -> code.toUpperCase(Locale.ROOT));

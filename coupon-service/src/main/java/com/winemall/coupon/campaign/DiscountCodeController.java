@@ -56,7 +56,7 @@ class DiscountCodeController {
             summary = "Create a discount code",
             description =
                     """
-                    Any customer can send the code as an order's `couponCode`. To change its terms,
+                    Any customer can send the code as an order's `promoCode`. To change its terms,
                     close it and create it again.
                     """)
     @RolesAllowed("ADMIN")

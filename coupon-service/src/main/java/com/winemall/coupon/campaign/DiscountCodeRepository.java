@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
@@ -118,18 +118,18 @@ public class DiscountCodeRepository {
         return PageOf.of(content, paging, total);
     }
 
-    Optional<DiscountCodeUsage> find(CouponCode typed, Set<CustomerId> customers) {
+    Optional<DiscountCodeUsage> find(PromoCode typed, Set<CustomerId> customers) {
         return read(CURRENT, List.of(typed), customers).stream().findFirst();
     }
 
     /// Locks the codes until the transaction ends. Their uses are counted by later statements,
     /// which see what was committed while this one waited for its locks.
-    public List<DiscountCodeUsage> lock(Collection<CouponCode> typed, Set<CustomerId> customers) {
+    public List<DiscountCodeUsage> lock(Collection<PromoCode> typed, Set<CustomerId> customers) {
         return read(CURRENT + "for no key update", typed, customers);
     }
 
     private List<DiscountCodeUsage> read(
-            String sql, Collection<CouponCode> typed, Set<CustomerId> customers) {
+            String sql, Collection<PromoCode> typed, Set<CustomerId> customers) {
         var codes =
                 typed.stream()
                         .flatMap(it -> DiscountCode.normalise(it).stream())

@@ -1,6 +1,6 @@
 package com.winemall.coupon.campaign;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.code.CodeAttemptLimiter;
@@ -69,7 +69,7 @@ class DiscountQuoteController {
                 attempts.attempt(
                                 customer,
                                 ClientNetwork.of(request),
-                                () -> codes.find(new CouponCode(body.code()), customers))
+                                () -> codes.find(new PromoCode(body.code()), customers))
                         .orElseThrow(() ->
                                 new ProblemException(
                                         CouponApiProblem.DISCOUNT_CODE_NOT_FOUND,
@@ -104,7 +104,7 @@ class DiscountQuoteController {
 
     /// The terms of a discount code that can be used now.
     ///
-    /// @param code the code to send as an order's `couponCode`
+    /// @param code the code to send as an order's `promoCode`
     /// @param discount the discount on an order's subtotal; a percentage is rounded down
     /// @param minimumSubtotal the minimum order subtotal, in minor units of the shop's currency
     record DiscountQuote(String code, Discount discount, long minimumSubtotal) {}

@@ -1,6 +1,6 @@
 package com.winemall.coupon.claim;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.coupon.code.NormalizedCode;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param couponCode the coupon code; absent while on the waitlist
 /// @param position the waitlist position, starting at 1
 public record ClaimResponse(
-        Outcome outcome, @Nullable CouponCode couponCode, @Nullable Long position) {
+        Outcome outcome, @Nullable PromoCode couponCode, @Nullable Long position) {
 
     static ClaimResponse assigned(NormalizedCode code) {
         return new ClaimResponse(Outcome.ASSIGNED, code.readable(), null);

@@ -1,6 +1,6 @@
 package com.winemall.coupon.code;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,17 +52,17 @@ public record NormalizedCode(String symbols) implements Comparable<NormalizedCod
         return isValid(symbols) ? Optional.of(new NormalizedCode(symbols)) : Optional.empty();
     }
 
-    public static Optional<NormalizedCode> of(CouponCode code) {
+    public static Optional<NormalizedCode> of(PromoCode code) {
         return parse(code.value());
     }
 
     /// In groups of four, as displayed.
-    public CouponCode readable() {
+    public PromoCode readable() {
         var groups = new StringBuilder(symbols);
         for (int end = LENGTH - GROUP; end > 0; end -= GROUP) {
             groups.insert(end, '-');
         }
-        return new CouponCode(groups.toString());
+        return new PromoCode(groups.toString());
     }
 
     private static boolean isValid(String symbols) {

@@ -1,7 +1,7 @@
 package com.winemall.coupon.redemption;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.coupon.code.NormalizedCode;
@@ -39,7 +39,7 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
                 implements State {}
 
         /// The coupon was refused. The refusal is final for this order.
-        record Refused(CouponProblem problem) implements State {}
+        record Refused(PromoCodeProblem problem) implements State {}
 
         /// The order has ended. The row is kept, so that a `RedeemCoupon` that arrives after the
         /// `ReturnCoupon` is refused.

@@ -1,6 +1,6 @@
 package com.winemall.coupon.redemption;
 
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
@@ -95,7 +95,7 @@ public final class RedemptionBatch {
     /// is not checked, because the order's price is not known yet.
     private CouponReply check(CheckCoupon command) {
         var problem = problem(command, command.customerId());
-        return problem == null || problem == CouponProblem.NOT_YET_VALID
+        return problem == null || problem == PromoCodeProblem.NOT_YET_VALID
                 ? new CouponChecked(command.commandId(), command.orderId())
                 : rejected(command, problem);
     }
@@ -115,7 +115,7 @@ public final class RedemptionBatch {
                             minimumOf(command, use));
             case State.Refused(var problem) -> rejected(command, problem);
             // The order ended before this command arrived.
-            case State.Returned _ -> rejected(command, CouponProblem.EXPIRED);
+            case State.Returned _ -> rejected(command, PromoCodeProblem.EXPIRED);
         };
     }
 
@@ -138,7 +138,7 @@ public final class RedemptionBatch {
                         ? Objects.requireNonNull(couponOf(command)).terms()
                         : usage.code().terms();
         if (command.subtotal() < terms.minimumSubtotal()) {
-            return new State.Refused(CouponProblem.BELOW_MINIMUM);
+            return new State.Refused(PromoCodeProblem.BELOW_MINIMUM);
         }
         var use = usage == null ? null : takeUse(usage, command.customerId());
         return new State.Redeemed(terms.discount().on(command.subtotal()), now, use);
@@ -158,11 +158,11 @@ public final class RedemptionBatch {
     }
 
     /// Returns why the customer cannot use the coupon at any order value, or null if it is usable.
-    private @Nullable CouponProblem problem(CouponCommand command, CustomerId customer) {
+    private @Nullable PromoCodeProblem problem(CouponCommand command, CustomerId customer) {
         var coupon = couponOf(command, customer);
         if (coupon != null) {
             return orderIds.containsKey(coupon.code())
-                    ? CouponProblem.USED
+                    ? PromoCodeProblem.USED
                     : validityProblem(coupon.terms());
         }
         var usage = discountCodeOf(command);
@@ -171,19 +171,19 @@ public final class RedemptionBatch {
         }
         return usage.hasUseLeftFor(customer)
                 ? validityProblem(usage.code().terms())
-                : CouponProblem.USED;
+                : PromoCodeProblem.USED;
     }
 
-    private @Nullable CouponProblem validityProblem(CouponTerms terms) {
+    private @Nullable PromoCodeProblem validityProblem(CouponTerms terms) {
         var validity = terms.validity();
         if (validity.isOverAt(now)) {
-            return CouponProblem.EXPIRED;
+            return PromoCodeProblem.EXPIRED;
         }
-        return validity.hasBegunAt(now) ? null : CouponProblem.NOT_YET_VALID;
+        return validity.hasBegunAt(now) ? null : PromoCodeProblem.NOT_YET_VALID;
     }
 
     private @Nullable AssignedCoupon couponOf(CouponCommand command) {
-        return NormalizedCode.of(command.couponCode()).map(coupons::get).orElse(null);
+        return NormalizedCode.of(command.promoCode()).map(coupons::get).orElse(null);
     }
 
     /// Returns the command's coupon, or null if it is unknown or belongs to another customer.
@@ -193,13 +193,13 @@ public final class RedemptionBatch {
     }
 
     private @Nullable DiscountCodeUsage discountCodeOf(CouponCommand command) {
-        return DiscountCode.normalise(command.couponCode()).map(discountCodes::get).orElse(null);
+        return DiscountCode.normalise(command.promoCode()).map(discountCodes::get).orElse(null);
     }
 
     /// Returns null for a discount code, even if it has the format of a coupon code.
     private @Nullable NormalizedCode couponCodeOf(CouponCommand command) {
         return discountCodeOf(command) == null
-                ? NormalizedCode.of(command.couponCode()).orElse(null)
+                ? NormalizedCode.of(command.promoCode()).orElse(null)
                 : null;
     }
 
@@ -207,12 +207,12 @@ public final class RedemptionBatch {
         return wrongCodes.getOrDefault(customer, 0) < wrongCodesLeft.getOrDefault(customer, 0);
     }
 
-    private CouponProblem wrongCode(CouponCommand command, CustomerId customer) {
+    private PromoCodeProblem wrongCode(CouponCommand command, CustomerId customer) {
         boolean mayKnow = hasAttemptLeft(customer);
         wrongCodes.merge(customer, 1, Integer::sum);
         return mayKnow && couponOf(command) != null
-                ? CouponProblem.NOT_YOURS
-                : CouponProblem.UNKNOWN;
+                ? PromoCodeProblem.NOT_YOURS
+                : PromoCodeProblem.UNKNOWN;
     }
 
     /// Compensates a redemption. The saga also compensates steps whose reply it has not seen, so a
@@ -232,7 +232,7 @@ public final class RedemptionBatch {
         return new CouponReturned(command.commandId(), command.orderId());
     }
 
-    private static CouponReply rejected(CouponCommand command, CouponProblem problem) {
+    private static CouponReply rejected(CouponCommand command, PromoCodeProblem problem) {
         return new CouponRejected(command.commandId(), command.orderId(), problem);
     }
 

@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
@@ -52,7 +52,7 @@ class RedemptionRepository {
     /// of all orders that use the coupons. That read sees what was committed while waiting for the
     /// locks.
     RedemptionBatch load(List<? extends CouponCommand> commands, Instant now) {
-        var typed = commands.stream().map(CouponCommand::couponCode).collect(toSet());
+        var typed = commands.stream().map(CouponCommand::promoCode).collect(toSet());
         var coupons =
                 lockCoupons(
                         typed.stream()
@@ -193,7 +193,7 @@ class RedemptionRepository {
         };
     }
 
-    private static @Nullable CouponProblem problemOf(Redemption redemption) {
+    private static @Nullable PromoCodeProblem problemOf(Redemption redemption) {
         return redemption.state() instanceof State.Refused(var problem) ? problem : null;
     }
 
@@ -222,7 +222,7 @@ class RedemptionRepository {
         return switch (row.getString("state")) {
             case "REDEEMED" -> Objects.requireNonNull(redeemed);
             case "RETURNED" -> new State.Returned(redeemed);
-            case "REFUSED" -> new State.Refused(CouponProblem.valueOf(row.getString("problem")));
+            case "REFUSED" -> new State.Refused(PromoCodeProblem.valueOf(row.getString("problem")));
             case String other ->
                     throw new IllegalStateException("unknown redemption state " + other);
         };

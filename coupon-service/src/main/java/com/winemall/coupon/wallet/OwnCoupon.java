@@ -1,7 +1,7 @@
 package com.winemall.coupon.wallet;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.coupon.campaign.Discount;
 import java.time.Instant;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A coupon owned by the current customer.
 ///
-/// @param code the code to send as an order's `couponCode`
+/// @param code the code to send as an order's `promoCode`
 /// @param campaignId the campaign ID
 /// @param discount the discount that a coupon gives
 /// @param minimumSubtotal the minimum order subtotal, in minor units of the shop's currency
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param validFrom the start of the validity period; absent if valid immediately
 /// @param validUntil the end of the validity period
 record OwnCoupon(
-        CouponCode code,
+        PromoCode code,
         CampaignId campaignId,
         Discount discount,
         long minimumSubtotal,

@@ -22,7 +22,7 @@ class OwnCouponController {
     /// Newest first, including used and expired ones.
     @Operation(
             summary = "List your coupons",
-            description = "To redeem a coupon, send its code as an order's `couponCode`.")
+            description = "To redeem a coupon, send its code as an order's `promoCode`.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/coupons")
     PageOf<OwnCoupon> own(Caller caller, @Valid Paging paging) {

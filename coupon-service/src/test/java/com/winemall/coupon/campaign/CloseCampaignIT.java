@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
@@ -69,10 +69,10 @@ class CloseCampaignIT {
         assertThat(mall.claim(leaked, mall.aCustomer()).refusal())
                 .isEqualTo("409 CAMPAIGN_NOT_OPEN");
         assertThat(mall.issue(leaked, 1).refusal()).isEqualTo("409 CAMPAIGN_NOT_OPEN");
-        assertThat(redeem(mall.anOrder(), ben, bens)).isEqualTo(CouponProblem.EXPIRED);
+        assertThat(redeem(mall.anOrder(), ben, bens)).isEqualTo(PromoCodeProblem.EXPIRED);
         assertThat(redeem(order, anna, annas)).as("again").isInstanceOf(CouponRedeemed.class);
         handler.handle(List.of(new ReturnCoupon(new CommandId("return"), order, annas)));
-        assertThat(redeem(mall.anOrder(), anna, annas)).isEqualTo(CouponProblem.EXPIRED);
+        assertThat(redeem(mall.anOrder(), anna, annas)).isEqualTo(PromoCodeProblem.EXPIRED);
         assertThat(redeem(mall.anOrder(), ben, mall.couponOf(other, ben)))
                 .isInstanceOf(CouponRedeemed.class);
     }
@@ -90,8 +90,8 @@ class CloseCampaignIT {
             assertThat(mall.claim(leaked, customer).status()).isEqualTo(409);
             var own = mall.api().as(customer).get("/api/coupons").body().path("content");
             if (!own.isEmpty()) {
-                var code = new CouponCode(own.path(0).path("code").asString());
-                assertThat(redeem(mall.anOrder(), customer, code)).isEqualTo(CouponProblem.EXPIRED);
+                var code = new PromoCode(own.path(0).path("code").asString());
+                assertThat(redeem(mall.anOrder(), customer, code)).isEqualTo(PromoCodeProblem.EXPIRED);
             }
         }
     }
@@ -111,7 +111,7 @@ class CloseCampaignIT {
         handler.handle(List.of(new ReturnCoupon(new CommandId("return"), order, code)));
         var again = close(campaign, REVOKE);
         assertThat(again.text("closedAt")).isEqualTo(closed.text("closedAt"));
-        assertThat(redeem(mall.anOrder(), anna, code)).isEqualTo(CouponProblem.EXPIRED);
+        assertThat(redeem(mall.anOrder(), anna, code)).isEqualTo(PromoCodeProblem.EXPIRED);
     }
 
     @Test
@@ -163,7 +163,7 @@ class CloseCampaignIT {
     }
 
     /// @return the reply, or why the coupon was refused
-    private Object redeem(OrderId order, CustomerId customer, CouponCode code) {
+    private Object redeem(OrderId order, CustomerId customer, PromoCode code) {
         var command =
                 new RedeemCoupon(new CommandId(order + "/redeem"), order, customer, code, 5_000);
         CouponReply reply = handler.handle(List.of(command)).getFirst();

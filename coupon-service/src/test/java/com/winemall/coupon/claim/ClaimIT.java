@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
@@ -456,9 +456,9 @@ class ClaimIT {
 
         assertThat(mall.giveBack(code, mall.aCustomer()).refusal())
                 .isEqualTo("404 COUPON_NOT_FOUND");
-        assertThat(mall.giveBack(new CouponCode("0000-0000-0000-0000"), anna).refusal())
+        assertThat(mall.giveBack(new PromoCode("0000-0000-0000-0000"), anna).refusal())
                 .isEqualTo("404 COUPON_NOT_FOUND");
-        assertThat(mall.giveBack(new CouponCode("SPRING"), anna).refusal())
+        assertThat(mall.giveBack(new PromoCode("SPRING"), anna).refusal())
                 .isEqualTo("404 COUPON_NOT_FOUND");
         assertThat(mall.api().delete("/api/coupons/" + code).refusal())
                 .isEqualTo("401 UNAUTHENTICATED");
@@ -485,7 +485,7 @@ class ClaimIT {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var code = mall.couponOf(campaign, anna);
-        var guess = new CouponCode("0000-0000-0000-0000");
+        var guess = new PromoCode("0000-0000-0000-0000");
         var start = clock.instant();
 
         for (int i = 0; i < 10; i++) {
@@ -706,9 +706,9 @@ class ClaimIT {
         return Stream.generate(mall::aCustomer).limit(count).toList();
     }
 
-    private CouponCode codeOf(CampaignId campaign, CustomerId customer) {
+    private PromoCode codeOf(CampaignId campaign, CustomerId customer) {
         var code = mall.claimOf(campaign, customer).text("couponCode");
-        return code == null ? null : new CouponCode(code);
+        return code == null ? null : new PromoCode(code);
     }
 
     private long positionOf(CampaignId campaign, CustomerId customer) {

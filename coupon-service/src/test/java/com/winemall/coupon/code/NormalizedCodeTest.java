@@ -3,7 +3,7 @@ package com.winemall.coupon.code;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.Set;
@@ -55,7 +55,7 @@ class NormalizedCodeTest {
 
     @Test
     void the_displayed_form_of_a_code_can_be_parsed() {
-        assertThat(CODE.readable()).isEqualTo(new CouponCode("01AB-34CD-56EF-78GH"));
+        assertThat(CODE.readable()).isEqualTo(new PromoCode("01AB-34CD-56EF-78GH"));
         assertThat(NormalizedCode.of(CODE.readable())).contains(CODE);
     }
 

@@ -3,7 +3,7 @@ package com.winemall.coupon.redemption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.topic.Topics;
@@ -74,6 +74,6 @@ class BadRecordsIT {
 
     private static ReturnCoupon returning(OrderId order) {
         return new ReturnCoupon(
-                new CommandId(order + "/return"), order, new CouponCode("K7QW-3MXP-9TRE"));
+                new CommandId(order + "/return"), order, new PromoCode("K7QW-3MXP-9TRE"));
     }
 }

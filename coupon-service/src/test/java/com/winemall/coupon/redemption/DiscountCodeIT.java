@@ -3,8 +3,8 @@ package com.winemall.coupon.redemption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
@@ -82,7 +82,7 @@ class DiscountCodeIT {
                         {"code":"%s","discount":{"type":"PERCENT","value":10},"minimumSubtotal":5000}\
                         """
                                 .formatted(code));
-        assertRejected(order(anna, code, 4_999), CouponProblem.BELOW_MINIMUM);
+        assertRejected(order(anna, code, 4_999), PromoCodeProblem.BELOW_MINIMUM);
         assertThat(handle(order))
                 .isEqualTo(new CouponRedeemed(COMMAND, order.orderId(), 500, 5_000L));
         assertThat(quote(mall.api().as(anna), code).refusal())
@@ -117,12 +117,12 @@ class DiscountCodeIT {
         create(Map.of("validFrom", start, "validUntil", start.plusSeconds(60)));
 
         assertThat(quote(mall.api(), code).refusal()).isEqualTo("409 DISCOUNT_CODE_NOT_YET_VALID");
-        assertRejected(order(anna), CouponProblem.NOT_YET_VALID);
+        assertRejected(order(anna), PromoCodeProblem.NOT_YET_VALID);
         clock.advance(Duration.ofMinutes(1));
         assertThat(handle(order(mall.aCustomer()))).isInstanceOf(CouponRedeemed.class);
         clock.advance(Duration.ofMinutes(1));
         assertThat(quote(mall.api(), code).refusal()).isEqualTo("409 DISCOUNT_CODE_EXPIRED");
-        assertRejected(order(anna), CouponProblem.EXPIRED);
+        assertRejected(order(anna), PromoCodeProblem.EXPIRED);
     }
 
     @Test
@@ -134,7 +134,7 @@ class DiscountCodeIT {
                 .isEqualTo("409 DISCOUNT_CODE_EXISTS");
 
         mall.admin().post(PATH + "/" + id + "/close");
-        assertRejected(order(mall.aCustomer()), CouponProblem.EXPIRED);
+        assertRejected(order(mall.aCustomer()), PromoCodeProblem.EXPIRED);
         create(Map.of("usesMax", 1));
 
         assertThat(handle(earlier)).isEqualTo(reply);
@@ -150,11 +150,11 @@ class DiscountCodeIT {
         for (int i = 0; i < 5; i++) {
             assertThat(quote(mall.api().as(anna), "GUESS").refusal())
                     .isEqualTo("404 DISCOUNT_CODE_NOT_FOUND");
-            assertRejected(order(anna, "GUESS", 5_000), CouponProblem.UNKNOWN);
+            assertRejected(order(anna, "GUESS", 5_000), PromoCodeProblem.UNKNOWN);
         }
 
         assertThat(quote(mall.api().as(anna), code).refusal()).isEqualTo("429 TOO_MANY_REQUESTS");
-        assertRejected(order(anna), CouponProblem.UNKNOWN);
+        assertRejected(order(anna), PromoCodeProblem.UNKNOWN);
         clock.advance(ATTEMPT_WINDOW);
         assertThat(handle(order(anna))).isInstanceOf(CouponRedeemed.class);
     }
@@ -213,7 +213,7 @@ class DiscountCodeIT {
     void a_repair_restores_a_lost_use_once() {
         create(Map.of("usesPerCustomer", 2));
         var repair = "/repairs/redemptions/" + mall.anOrder();
-        var lost = json(Map.of("couponCode", code, "discount", 500, "customerId", anna.value()));
+        var lost = json(Map.of("promoCode", code, "discount", 500, "customerId", anna.value()));
 
         var results =
                 Stream.of(true, false, false)
@@ -268,18 +268,18 @@ class DiscountCodeIT {
     }
 
     private RedeemCoupon order(CustomerId customer, String typed, long subtotal) {
-        return new RedeemCoupon(COMMAND, mall.anOrder(), customer, new CouponCode(typed), subtotal);
+        return new RedeemCoupon(COMMAND, mall.anOrder(), customer, new PromoCode(typed), subtotal);
     }
 
     private ReturnCoupon giveBack(OrderId order) {
-        return new ReturnCoupon(COMMAND, order, new CouponCode(code));
+        return new ReturnCoupon(COMMAND, order, new PromoCode(code));
     }
 
     private CouponReply handle(CouponCommand command) {
         return handler.handle(List.of(command)).getFirst();
     }
 
-    private void assertRejected(RedeemCoupon order, CouponProblem problem) {
+    private void assertRejected(RedeemCoupon order, PromoCodeProblem problem) {
         assertThat(handle(order)).isEqualTo(new CouponRejected(COMMAND, order.orderId(), problem));
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
@@ -70,7 +70,7 @@ class RedemptionBatchTest {
     void a_repeated_command_gets_the_stored_reply() {
         var redemption = new Redemption(ORDER, CODE, new State.Redeemed(777, NOW, null));
         var refusal =
-                new Redemption(OTHER_ORDER, CODE, new State.Refused(CouponProblem.BELOW_MINIMUM));
+                new Redemption(OTHER_ORDER, CODE, new State.Refused(PromoCodeProblem.BELOW_MINIMUM));
         var batch =
                 new RedemptionBatch(
                         NOW.plusSeconds(3_600), List.of(), List.of(), List.of(redemption, refusal));
@@ -78,7 +78,7 @@ class RedemptionBatchTest {
         assertThat(batch.handle(redeem(ORDER, "c1", ANNA, 5_000)))
                 .isEqualTo(redeemed(ORDER, "c1", 777));
         assertThat(batch.handle(redeem(OTHER_ORDER, "c1", ANNA, 5_000)))
-                .isEqualTo(rejected(OTHER_ORDER, "c1", CouponProblem.BELOW_MINIMUM));
+                .isEqualTo(rejected(OTHER_ORDER, "c1", PromoCodeProblem.BELOW_MINIMUM));
         assertThat(batch.changed()).isEmpty();
     }
 
@@ -90,7 +90,7 @@ class RedemptionBatchTest {
         var second = batch.handle(redeem(OTHER_ORDER, "c2", ANNA, 5_000));
 
         assertThat(first).isEqualTo(redeemed(ORDER, "c1", 1_000));
-        assertThat(second).isEqualTo(rejected(OTHER_ORDER, "c2", CouponProblem.USED));
+        assertThat(second).isEqualTo(rejected(OTHER_ORDER, "c2", PromoCodeProblem.USED));
     }
 
     @Test
@@ -124,7 +124,7 @@ class RedemptionBatchTest {
 
         assertThat(again).isEqualTo(new CouponReturned(new CommandId("c2"), ORDER));
         assertThat(third)
-                .isEqualTo(rejected(new OrderId(new UUID(2, 3)), "c4", CouponProblem.USED));
+                .isEqualTo(rejected(new OrderId(new UUID(2, 3)), "c4", PromoCodeProblem.USED));
     }
 
     @Test
@@ -136,7 +136,7 @@ class RedemptionBatchTest {
         var other = batch.handle(redeem(OTHER_ORDER, "c3", ANNA, 5_000));
 
         assertThat(returned).isEqualTo(new CouponReturned(new CommandId("c2"), ORDER));
-        assertThat(late).isEqualTo(rejected(ORDER, "c1", CouponProblem.EXPIRED));
+        assertThat(late).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.EXPIRED));
         assertThat(other).isEqualTo(redeemed(OTHER_ORDER, "c3", 1_000));
     }
 
@@ -148,7 +148,7 @@ class RedemptionBatchTest {
 
         var late = batch.handle(redeem(ORDER, "c1", ANNA, 5_000));
 
-        assertThat(late).isEqualTo(rejected(ORDER, "c1", CouponProblem.EXPIRED));
+        assertThat(late).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.EXPIRED));
     }
 
     @Test
@@ -160,18 +160,18 @@ class RedemptionBatchTest {
         var again = batch.handle(redeem(ORDER, "c1", BEN, 5_000));
 
         assertThat(returned).isEqualTo(new CouponReturned(new CommandId("c2"), ORDER));
-        assertThat(again).isEqualTo(rejected(ORDER, "c1", CouponProblem.NOT_YOURS));
+        assertThat(again).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.NOT_YOURS));
     }
 
     @ParameterizedTest
     @CsvSource({"NOT-A-CODE, UNKNOWN", "0000-0000-0000-0000, UNKNOWN", "'', UNKNOWN"})
-    void a_code_that_does_not_exist_is_unknown(String code, CouponProblem problem) {
+    void a_code_that_does_not_exist_is_unknown(String code, PromoCodeProblem problem) {
         var batch = batchOf(annasCoupon(OPEN));
 
         var answer =
                 batch.handle(
                         new RedeemCoupon(
-                                new CommandId("c1"), ORDER, ANNA, new CouponCode(code), 5_000));
+                                new CommandId("c1"), ORDER, ANNA, new PromoCode(code), 5_000));
 
         assertThat(answer).isEqualTo(rejected(ORDER, "c1", problem));
     }
@@ -190,7 +190,7 @@ class RedemptionBatchTest {
 
         var answer = batch.handle(redeem(ORDER, "c1", BEN, 5_000));
 
-        assertThat(answer).isEqualTo(rejected(ORDER, "c1", CouponProblem.NOT_YOURS));
+        assertThat(answer).isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.NOT_YOURS));
     }
 
     @Test
@@ -204,7 +204,7 @@ class RedemptionBatchTest {
         assertThat(batch.handle(redeem(OTHER_ORDER, "c1", ANNA, 5_000)))
                 .isEqualTo(redeemed(OTHER_ORDER, "c1", 1_000));
         assertThat(batch.handle(check(ORDER, ANNA)))
-                .isEqualTo(rejected(ORDER, "check", CouponProblem.USED));
+                .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.USED));
     }
 
     @Test
@@ -213,9 +213,9 @@ class RedemptionBatchTest {
         var later = batchOf(annasCoupon(new Validity(NOW.plusSeconds(60), NOW.plusSeconds(120))));
 
         assertThat(over.handle(check(ORDER, ANNA)))
-                .isEqualTo(rejected(ORDER, "check", CouponProblem.EXPIRED));
+                .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.EXPIRED));
         assertThat(over.handle(check(ORDER, BEN)))
-                .isEqualTo(rejected(ORDER, "check", CouponProblem.NOT_YOURS));
+                .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.NOT_YOURS));
         assertThat(over.possibleGuessers(List.of(check(ORDER, BEN)))).containsExactly(BEN);
         assertThat(later.handle(check(ORDER, ANNA))).isInstanceOf(CouponChecked.class);
     }
@@ -230,14 +230,14 @@ class RedemptionBatchTest {
         var second = batch.handle(redeem(OTHER_ORDER, "c1", BEN, 5_000));
         var tooMany = batch.handle(redeem(third, "c1", BEN, 5_000));
 
-        assertThat(second).isEqualTo(rejected(OTHER_ORDER, "c1", CouponProblem.NOT_YOURS));
-        assertThat(tooMany).isEqualTo(rejected(third, "c1", CouponProblem.UNKNOWN));
+        assertThat(second).isEqualTo(rejected(OTHER_ORDER, "c1", PromoCodeProblem.NOT_YOURS));
+        assertThat(tooMany).isEqualTo(rejected(third, "c1", PromoCodeProblem.UNKNOWN));
         assertThat(batch.wrongCodes()).containsExactly(Map.entry(BEN, 3));
     }
 
     @Test
     void only_new_orders_with_wrong_codes_count_as_attempts() {
-        var answered = new Redemption(ORDER, CODE, new State.Refused(CouponProblem.NOT_YOURS));
+        var answered = new Redemption(ORDER, CODE, new State.Refused(PromoCodeProblem.NOT_YOURS));
         var batch =
                 new RedemptionBatch(NOW, List.of(annasCoupon(OPEN)), List.of(), List.of(answered));
 
@@ -258,9 +258,9 @@ class RedemptionBatchTest {
         var good = batchOf(annasCoupon(new Validity(NOW, NOW.plusMillis(1))));
 
         assertThat(expired.handle(redeem(ORDER, "c1", ANNA, 5_000)))
-                .isEqualTo(rejected(ORDER, "c1", CouponProblem.EXPIRED));
+                .isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.EXPIRED));
         assertThat(early.handle(redeem(ORDER, "c1", ANNA, 5_000)))
-                .isEqualTo(rejected(ORDER, "c1", CouponProblem.NOT_YET_VALID));
+                .isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.NOT_YET_VALID));
         assertThat(good.handle(redeem(ORDER, "c1", ANNA, 5_000)))
                 .isEqualTo(redeemed(ORDER, "c1", 1_000));
     }
@@ -275,7 +275,7 @@ class RedemptionBatchTest {
                                 new Discount(Discount.Kind.AMOUNT, 1_000L, null), 3_000, OPEN));
 
         assertThat(batchOf(coupon).handle(redeem(ORDER, "c1", ANNA, 2_999)))
-                .isEqualTo(rejected(ORDER, "c1", CouponProblem.BELOW_MINIMUM));
+                .isEqualTo(rejected(ORDER, "c1", PromoCodeProblem.BELOW_MINIMUM));
         assertThat(batchOf(coupon).handle(redeem(ORDER, "c1", ANNA, 3_000)))
                 .isEqualTo(new CouponRedeemed(new CommandId("c1"), ORDER, 1_000, 3_000L));
     }
@@ -303,12 +303,12 @@ class RedemptionBatchTest {
                 .containsExactly(
                         redeemed(order(1), "c", 1_000),
                         redeemed(order(1), "c", 1_000),
-                        rejected(order(2), "c", CouponProblem.USED),
+                        rejected(order(2), "c", PromoCodeProblem.USED),
                         redeemed(order(3), "c", 1_000),
                         returned,
                         returned,
                         redeemed(order(4), "c", 1_000),
-                        rejected(order(5), "c", CouponProblem.USED));
+                        rejected(order(5), "c", PromoCodeProblem.USED));
         assertThat(batch.changed()).extracting(Redemption::code).containsOnlyNulls();
         assertThat(batch.wrongCodes()).isEmpty();
     }
@@ -320,12 +320,12 @@ class RedemptionBatchTest {
         assertThat(batch.handle(check(ORDER, ANNA))).isInstanceOf(CouponChecked.class);
         batch.handle(
                 new CheckCoupon(
-                        new CommandId("check"), OTHER_ORDER, ANNA, new CouponCode("GUESS")));
+                        new CommandId("check"), OTHER_ORDER, ANNA, new PromoCode("GUESS")));
 
         assertThat(batch.handle(check(ORDER, ANNA)))
-                .isEqualTo(rejected(ORDER, "check", CouponProblem.UNKNOWN));
+                .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.UNKNOWN));
         assertThat(batch.handle(redeem(ORDER, "c", ANNA, 5_000)))
-                .isEqualTo(rejected(ORDER, "c", CouponProblem.UNKNOWN));
+                .isEqualTo(rejected(ORDER, "c", PromoCodeProblem.UNKNOWN));
     }
 
     private static OrderId order(int number) {
@@ -383,7 +383,7 @@ class RedemptionBatchTest {
         return new CouponRedeemed(new CommandId(command), order, discount, null);
     }
 
-    private static CouponReply rejected(OrderId order, String command, CouponProblem problem) {
+    private static CouponReply rejected(OrderId order, String command, PromoCodeProblem problem) {
         return new CouponRejected(new CommandId(command), order, problem);
     }
 }

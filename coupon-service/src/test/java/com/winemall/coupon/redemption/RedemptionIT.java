@@ -9,8 +9,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
@@ -120,7 +120,7 @@ class RedemptionIT {
     @Test
     void a_code_can_be_typed_in_several_forms() {
         var code = mall.couponOf(mall.campaignOf(1), anna);
-        var typed = new CouponCode(code.value().toLowerCase(Locale.ROOT).replace("-", ""));
+        var typed = new PromoCode(code.value().toLowerCase(Locale.ROOT).replace("-", ""));
 
         commands.send(redeem(order, anna, typed, 700));
 
@@ -178,7 +178,7 @@ class RedemptionIT {
 
         assertThat(answerTo(order, "return"))
                 .isEqualTo(new CouponReturned(id(order, "return"), order));
-        assertThat(answerTo(order, "redeem")).isEqualTo(rejected(order, CouponProblem.EXPIRED));
+        assertThat(answerTo(order, "redeem")).isEqualTo(rejected(order, PromoCodeProblem.EXPIRED));
         assertThat(mall.giveBack(code, anna).status()).isEqualTo(204);
     }
 
@@ -193,7 +193,7 @@ class RedemptionIT {
         assertThat(answersTo(order, "redeem", 2))
                 .containsExactly(
                         new CouponRedeemed(id(order, "redeem"), order, 1_000, null),
-                        rejected(order, CouponProblem.EXPIRED));
+                        rejected(order, PromoCodeProblem.EXPIRED));
         assertThat(mall.giveBack(code, anna).status()).isEqualTo(204);
     }
 
@@ -212,7 +212,7 @@ class RedemptionIT {
         assertThat(answers)
                 .filteredOn(CouponRejected.class::isInstance)
                 .extracting(answer -> ((CouponRejected) answer).problem())
-                .containsExactly(CouponProblem.USED);
+                .containsExactly(PromoCodeProblem.USED);
     }
 
     @Test
@@ -225,25 +225,25 @@ class RedemptionIT {
         mall.giveBack(givenBack, bens);
         commands.send(redeem(order, anna, code, 9_999));
         assertThat(answerTo(order, "redeem"))
-                .isEqualTo(rejected(order, CouponProblem.BELOW_MINIMUM));
+                .isEqualTo(rejected(order, PromoCodeProblem.BELOW_MINIMUM));
 
-        assertThat(refusalOf(anna, used)).isEqualTo(CouponProblem.NOT_YOURS);
-        assertThat(refusalOf(bens, givenBack)).isEqualTo(CouponProblem.UNKNOWN);
-        assertThat(refusalOf(anna, new CouponCode("ZZZZ-ZZZZ-ZZZZ-ZZZZ")))
-                .isEqualTo(CouponProblem.UNKNOWN);
-        assertThat(refusalOf(anna, new CouponCode("a\u0000' or 1=1 --")))
-                .isEqualTo(CouponProblem.UNKNOWN);
+        assertThat(refusalOf(anna, used)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(refusalOf(bens, givenBack)).isEqualTo(PromoCodeProblem.UNKNOWN);
+        assertThat(refusalOf(anna, new PromoCode("ZZZZ-ZZZZ-ZZZZ-ZZZZ")))
+                .isEqualTo(PromoCodeProblem.UNKNOWN);
+        assertThat(refusalOf(anna, new PromoCode("a\u0000' or 1=1 --")))
+                .isEqualTo(PromoCodeProblem.UNKNOWN);
         var holder = mall.anOrder();
         commands.send(redeem(holder, anna, code, 10_000));
         answerTo(holder, "redeem");
-        assertThat(refusalOf(anna, code)).isEqualTo(CouponProblem.USED);
+        assertThat(refusalOf(anna, code)).isEqualTo(PromoCodeProblem.USED);
         clock.advance(Duration.ofMinutes(1));
         commands.send(giveBack(holder, code));
         answerTo(holder, "return");
-        assertThat(refusalOf(anna, code)).isEqualTo(CouponProblem.EXPIRED);
+        assertThat(refusalOf(anna, code)).isEqualTo(PromoCodeProblem.EXPIRED);
         commands.send(redeem(order, anna, code, 10_000));
         assertThat(answersTo(order, "redeem", 2))
-                .containsOnly(rejected(order, CouponProblem.BELOW_MINIMUM));
+                .containsOnly(rejected(order, PromoCodeProblem.BELOW_MINIMUM));
     }
 
     @Test
@@ -257,19 +257,19 @@ class RedemptionIT {
         handler.handle(guesses);
         handler.handle(guesses);
         for (int i = 0; i < 4; i++) {
-            assertThat(refusalOf(anna, new CouponCode("GUESS"))).isEqualTo(CouponProblem.UNKNOWN);
+            assertThat(refusalOf(anna, new PromoCode("GUESS"))).isEqualTo(PromoCodeProblem.UNKNOWN);
         }
 
-        assertThat(refusalOf(anna, bens)).isEqualTo(CouponProblem.NOT_YOURS);
-        assertThat(refusalOf(anna, bens)).isEqualTo(CouponProblem.UNKNOWN);
+        assertThat(refusalOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
+        assertThat(refusalOf(anna, bens)).isEqualTo(PromoCodeProblem.UNKNOWN);
 
         assertThat(mall.giveBack(annas, anna).refusal()).isEqualTo("429 TOO_MANY_REQUESTS");
         commands.send(redeem(order, anna, annas, 5_000));
         assertThat(answerTo(order, "redeem"))
                 .isEqualTo(new CouponRedeemed(id(order, "redeem"), order, 1_000, null));
-        assertThat(refusalOf(mall.aCustomer(), bens)).isEqualTo(CouponProblem.NOT_YOURS);
+        assertThat(refusalOf(mall.aCustomer(), bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
         clock.advance(Duration.ofMinutes(10));
-        assertThat(refusalOf(anna, bens)).isEqualTo(CouponProblem.NOT_YOURS);
+        assertThat(refusalOf(anna, bens)).isEqualTo(PromoCodeProblem.NOT_YOURS);
     }
 
     @Test
@@ -354,7 +354,7 @@ class RedemptionIT {
                 assertThat(results.get(i + 1)).isEqualTo(409);
             } else {
                 assertThat(((CouponRejected) results.get(i)).problem())
-                        .isEqualTo(CouponProblem.UNKNOWN);
+                        .isEqualTo(PromoCodeProblem.UNKNOWN);
                 assertThat(results.get(i + 1)).isEqualTo(204);
             }
         }
@@ -382,7 +382,7 @@ class RedemptionIT {
         var start = clock.instant();
         handler.handle(orders);
         handler.handle(
-                List.of(giveBack(orders.getFirst().orderId(), orders.getFirst().couponCode())));
+                List.of(giveBack(orders.getFirst().orderId(), orders.getFirst().promoCode())));
         var before = orders.getFirst().orderId();
         var live = orders.subList(1, 5);
 
@@ -418,7 +418,7 @@ class RedemptionIT {
                 .toList();
     }
 
-    private CouponCode couponOf(CampaignId campaign, CustomerId customer) {
+    private PromoCode couponOf(CampaignId campaign, CustomerId customer) {
         return Mall.decided(claims, campaign, customer) instanceof Claimed(var claim, _)
                         && claim.couponCode() != null
                 ? claim.couponCode()
@@ -433,7 +433,7 @@ class RedemptionIT {
                                         redeem(
                                                 mall.anOrder(),
                                                 command.customerId(),
-                                                command.couponCode(),
+                                                command.promoCode(),
                                                 command.subtotal()))
                                 .toList());
         Collections.shuffle(others, new Random(seed));
@@ -445,14 +445,14 @@ class RedemptionIT {
     }
 
     private Object returned(RedeemCoupon command) {
-        return handler.handle(List.of(giveBack(command.orderId(), command.couponCode())));
+        return handler.handle(List.of(giveBack(command.orderId(), command.promoCode())));
     }
 
     private Object givenBack(RedeemCoupon command) {
-        return mall.giveBack(command.couponCode(), command.customerId()).status();
+        return mall.giveBack(command.promoCode(), command.customerId()).status();
     }
 
-    private CouponProblem refusalOf(CustomerId customer, CouponCode code) {
+    private PromoCodeProblem refusalOf(CustomerId customer, PromoCode code) {
         var someOrder = mall.anOrder();
         commands.send(redeem(someOrder, customer, code, 10_000));
         return ((CouponRejected) answerTo(someOrder, "redeem")).problem();
@@ -491,15 +491,15 @@ class RedemptionIT {
     }
 
     private static RedeemCoupon redeem(
-            OrderId order, CustomerId customer, CouponCode code, long subtotal) {
+            OrderId order, CustomerId customer, PromoCode code, long subtotal) {
         return new RedeemCoupon(id(order, "redeem"), order, customer, code, subtotal);
     }
 
-    private static ReturnCoupon giveBack(OrderId order, CouponCode code) {
+    private static ReturnCoupon giveBack(OrderId order, PromoCode code) {
         return new ReturnCoupon(id(order, "return"), order, code);
     }
 
-    private static CouponRejected rejected(OrderId order, CouponProblem problem) {
+    private static CouponRejected rejected(OrderId order, PromoCodeProblem problem) {
         return new CouponRejected(id(order, "redeem"), order, problem);
     }
 

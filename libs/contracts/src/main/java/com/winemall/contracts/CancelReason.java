@@ -3,7 +3,7 @@ package com.winemall.contracts;
 /// Why an order was cancelled. Also shown in the customer's order.
 public enum CancelReason {
     STOCK_OUT,
-    COUPON_REJECTED,
+    PROMO_CODE_REJECTED,
     PRODUCT_NOT_FOUND,
     PAYMENT_TIMEOUT,
     CUSTOMER_REQUEST,

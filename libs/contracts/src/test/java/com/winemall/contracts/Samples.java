@@ -122,7 +122,7 @@ final class Samples {
     static final SaleId SALE = new SaleId(id(5));
     static final CampaignId CAMPAIGN = new CampaignId(id(6));
     static final ReplenishmentId REPLENISHMENT = new ReplenishmentId(id(7));
-    static final CouponCode COUPON = new CouponCode("K7QW-3MXP-9TRE");
+    static final PromoCode COUPON = new PromoCode("K7QW-3MXP-9TRE");
 
     static final CommandId CHECK_COUPON = command("check-coupon/forward");
     static final CommandId CHECK_STOCK = command("check-stock/forward");
@@ -596,9 +596,9 @@ final class Samples {
                         ORDER,
                         4,
                         CUSTOMER,
-                        CancelReason.COUPON_REJECTED,
+                        CancelReason.PROMO_CODE_REJECTED,
                         List.of(ONE_LEFT),
-                        CouponProblem.BELOW_MINIMUM,
+                        PromoCodeProblem.BELOW_MINIMUM,
                         "was told on the telephone",
                         AT,
                         "We are sorry.",
@@ -1159,7 +1159,7 @@ final class Samples {
         add(Topics.ORCHESTRATOR_REPLIES, new CouponRedeemed(APPLY_COUPON, ORDER, 50_000, null));
         add(
                 Topics.ORCHESTRATOR_REPLIES,
-                new CouponRejected(APPLY_COUPON, ORDER, CouponProblem.NOT_YOURS));
+                new CouponRejected(APPLY_COUPON, ORDER, PromoCodeProblem.NOT_YOURS));
         add(Topics.ORCHESTRATOR_REPLIES, new CouponReturned(UNDO_APPLY_COUPON, ORDER));
 
         add(

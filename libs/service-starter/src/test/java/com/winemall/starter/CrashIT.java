@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -276,7 +276,7 @@ class CrashIT {
                 new CommandId(order + "/redeem"),
                 order,
                 new CustomerId(UUID.randomUUID()),
-                new CouponCode("CODE"),
+                new PromoCode("CODE"),
                 1000);
     }
 

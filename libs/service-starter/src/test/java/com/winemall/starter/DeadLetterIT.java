@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
@@ -408,6 +408,6 @@ class DeadLetterIT {
     private static RedeemCoupon redeem() {
         var order = new OrderId(UUID.randomUUID());
         return new RedeemCoupon(
-                new CommandId(order + "/redeem"), order, ANNA, new CouponCode("CODE"), 1000);
+                new CommandId(order + "/redeem"), order, ANNA, new PromoCode("CODE"), 1000);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
@@ -271,7 +271,7 @@ class KafkaClusterIT {
         return Outgoing.to(
                 Topics.COUPON_COMMANDS,
                 id.value(),
-                new RedeemCoupon(id, order, customer, new CouponCode("CODE"), 1000));
+                new RedeemCoupon(id, order, customer, new PromoCode("CODE"), 1000));
     }
 
     private static List<UUID> effects(ApplicationContext service) {

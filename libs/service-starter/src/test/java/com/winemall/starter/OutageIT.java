@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
@@ -163,7 +163,7 @@ class OutageIT {
                 var deadLetters = TestTopic.openDeadLetters(TOPICS.commands(), "notes")) {
             var order = new OrderId(UUID.randomUUID());
             var command =
-                    new RedeemCoupon(new CommandId("c"), order, ANNA, new CouponCode("CODE"), 1000);
+                    new RedeemCoupon(new CommandId("c"), order, ANNA, new PromoCode("CODE"), 1000);
             // The first poll of a partition reads from the database which offsets were handled
             // before. It would wait there for the end of the outage, and would not be counted.
             commands.send(command);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
@@ -67,7 +67,7 @@ class PollConsumerIT {
         commands.sendRaw(
                 command.key(),
                 """
-                {"commandId":"%s","orderId":"%s","customerId":"%s","couponCode":"C","subtotal":1,
+                {"commandId":"%s","orderId":"%s","customerId":"%s","promoCode":"C","subtotal":1,
                  "aFieldOfALaterVersion":[1]}
                 """
                         .formatted(command.commandId(), command.orderId(), command.customerId())
@@ -319,7 +319,7 @@ class PollConsumerIT {
                 new CommandId(order + "/redeem"),
                 order,
                 new CustomerId(UUID.randomUUID()),
-                new CouponCode("CODE"),
+                new PromoCode("CODE"),
                 1000);
     }
 

@@ -135,7 +135,7 @@ class TestService {
             }
             return jdbc.sql("insert into effect values (:id, :note) on conflict do nothing")
                     .param("id", command.orderId().value())
-                    .param("note", command.couponCode().value())
+                    .param("note", command.promoCode().value())
                     .update();
         }
 

@@ -1,6 +1,6 @@
 package com.winemall.notification.content;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Units;
@@ -56,7 +56,7 @@ public sealed interface OfferMail extends MailContent {
     /// A customer on a campaign's waitlist got a coupon.
     ///
     /// @param validUntil the expiry time, exclusive
-    record CouponArrived(String campaignName, CouponCode couponCode, Instant validUntil)
+    record CouponArrived(String campaignName, PromoCode couponCode, Instant validUntil)
             implements OfferMail {}
 
     /// About a customer's shares. One wine is named in a sentence, and several in a table.

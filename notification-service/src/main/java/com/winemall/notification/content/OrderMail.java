@@ -1,8 +1,8 @@
 package com.winemall.notification.content;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
@@ -27,7 +27,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     record PaymentRequest(
             OrderId orderId,
             List<Line> lines,
-            @Nullable CouponCode couponCode,
+            @Nullable PromoCode promoCode,
             Amount subtotal,
             Amount discount,
             Amount total,
@@ -54,7 +54,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
                     ? new PaymentRequest(
                             orderId,
                             lines,
-                            couponCode,
+                            promoCode,
                             subtotal,
                             discount,
                             total,
@@ -67,8 +67,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
 
         /// Whether the coupon could no longer be used when it was the order's turn, so that the
         /// price is higher than expected.
-        public boolean isCouponLost() {
-            return couponCode != null && !isDiscounted();
+        public boolean isPromoCodeLost() {
+            return promoCode != null && !isDiscounted();
         }
 
         public boolean isDiscounted() {
@@ -97,7 +97,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     record OrderCanceled(
             OrderId orderId,
             CancelReason reason,
-            @Nullable CouponProblem couponProblem,
+            @Nullable PromoCodeProblem promoCodeProblem,
             @Nullable Instant notCollectedBy,
             @Personal @Nullable String message)
             implements OrderMail {}

@@ -43,7 +43,7 @@ final class OutcomeMailFactory {
         return new PaymentRequest(
                 completed.orderId(),
                 OrderMailFactory.lines(completed.lines()),
-                completed.couponCode(),
+                completed.promoCode(),
                 new Amount(completed.subtotal()),
                 new Amount(completed.discount()),
                 new Amount(completed.total()),
@@ -68,7 +68,7 @@ final class OutcomeMailFactory {
             // An unknown product does not get the out-of-stock mail, because it will not come back
             // into stock and has no quantity to report.
             case PRODUCT_NOT_FOUND,
-                    COUPON_REJECTED,
+                    PROMO_CODE_REJECTED,
                     CUSTOMER_REQUEST,
                     OPERATOR,
                     INELIGIBLE,
@@ -79,7 +79,7 @@ final class OutcomeMailFactory {
                     new OrderMail.OrderCanceled(
                             canceled.orderId(),
                             canceled.reason(),
-                            canceled.couponProblem(),
+                            canceled.promoCodeProblem(),
                             missed,
                             canceled.message());
         };

@@ -7,7 +7,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SecurityChange;
@@ -60,7 +60,7 @@ final class MailTemplateRenderer {
         formatter.requireSentences(
                 Stream.of(
                         CancelReason.class,
-                        CouponProblem.class,
+                        PromoCodeProblem.class,
                         WithdrawalReason.class,
                         SecurityChange.class,
                         Role.class));

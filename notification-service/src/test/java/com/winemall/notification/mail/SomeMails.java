@@ -2,7 +2,7 @@ package com.winemall.notification.mail;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -44,7 +44,7 @@ public final class SomeMails {
                                     new Amount(38_500),
                                     12,
                                     null)),
-                    new CouponCode("SPRING"),
+                    new PromoCode("SPRING"),
                     new Amount(2_962_000),
                     new Amount(100_000),
                     new Amount(2_862_000),

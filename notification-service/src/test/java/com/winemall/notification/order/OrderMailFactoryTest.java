@@ -3,8 +3,8 @@ package com.winemall.notification.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -96,7 +96,7 @@ class OrderMailFactoryTest {
                         3,
                         customer,
                         List.of(new PricedLine(wine, LocalizedText.of("Barolo"), 90_000, 2)),
-                        new CouponCode("SPRING"),
+                        new PromoCode("SPRING"),
                         180_000,
                         10_000,
                         170_000,
@@ -116,7 +116,7 @@ class OrderMailFactoryTest {
                                                 new Amount(90_000),
                                                 2,
                                                 null)),
-                                new CouponCode("SPRING"),
+                                new PromoCode("SPRING"),
                                 new Amount(180_000),
                                 new Amount(10_000),
                                 new Amount(170_000),
@@ -147,11 +147,11 @@ class OrderMailFactoryTest {
             mode = EnumSource.Mode.EXCLUDE,
             names = {"STOCK_OUT", "PAYMENT_TIMEOUT"})
     void a_cancelled_order_has_its_reason(CancelReason reason) {
-        var canceled = canceled(reason, List.of(), CouponProblem.USED, null);
+        var canceled = canceled(reason, List.of(), PromoCodeProblem.USED, null);
 
         assertThat(OutcomeMailFactory.contentOf(canceled, null))
                 .isEqualTo(
-                        new OrderMail.OrderCanceled(order, reason, CouponProblem.USED, null, null));
+                        new OrderMail.OrderCanceled(order, reason, PromoCodeProblem.USED, null, null));
     }
 
     @Test
@@ -305,7 +305,7 @@ class OrderMailFactoryTest {
     }
 
     private OrderCanceled canceled(
-            CancelReason reason, List<Shortage> shortages, CouponProblem problem, String note) {
+            CancelReason reason, List<Shortage> shortages, PromoCodeProblem problem, String note) {
         return new OrderCanceled(order, 3, customer, reason, shortages, problem, note, NOW);
     }
 

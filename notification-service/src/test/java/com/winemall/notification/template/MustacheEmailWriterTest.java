@@ -8,8 +8,8 @@ import static com.winemall.notification.mail.SomeMails.claimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -383,7 +383,7 @@ class MustacheEmailWriterTest {
                 new PaymentRequest(
                         ORDER,
                         PAYMENT_REQUEST.lines(),
-                        PAYMENT_REQUEST.couponCode(),
+                        PAYMENT_REQUEST.promoCode(),
                         PAYMENT_REQUEST.subtotal(),
                         new Amount(0),
                         PAYMENT_REQUEST.subtotal(),
@@ -496,27 +496,27 @@ class MustacheEmailWriterTest {
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})
     void every_problem_of_a_coupon_has_a_sentence_of_its_own(Language language) {
-        var without = write(canceled(CancelReason.COUPON_REJECTED), recipient(language)).text();
+        var without = write(canceled(CancelReason.PROMO_CODE_REJECTED), recipient(language)).text();
         Set<String> texts = new HashSet<>(Set.of(without));
-        for (var problem : CouponProblem.values()) {
+        for (var problem : PromoCodeProblem.values()) {
             var facts =
                     new OrderMail.OrderCanceled(
-                            ORDER, CancelReason.COUPON_REJECTED, problem, null, null);
+                            ORDER, CancelReason.PROMO_CODE_REJECTED, problem, null, null);
             texts.add(write(facts, recipient(language)).text());
         }
-        assertThat(texts).hasSize(CouponProblem.values().length + 1);
+        assertThat(texts).hasSize(PromoCodeProblem.values().length + 1);
     }
 
     @Test
     void a_refused_coupon_is_explained_in_both_languages() {
         var facts =
                 new OrderMail.OrderCanceled(
-                        ORDER, CancelReason.COUPON_REJECTED, CouponProblem.EXPIRED, null, null);
+                        ORDER, CancelReason.PROMO_CODE_REJECTED, PromoCodeProblem.EXPIRED, null, null);
 
         assertThat(write(facts, HANEUL).text())
-                .contains("적용하신 쿠폰을 사용할 수 없어 주문을 진행하지 못했습니다.\n유효 기간이 지난 쿠폰입니다.\n");
+                .contains("적용하신 프로모션 코드를 사용할 수 없어 주문을 진행하지 못했습니다.\n유효 기간이 지난 프로모션 코드입니다.\n");
         assertThat(write(facts, JANE).text())
-                .contains("Your coupon could not be applied.\nThe coupon has expired.\n");
+                .contains("Your promo code could not be applied.\nThe promo code has expired.\n");
     }
 
     @Test
@@ -551,7 +551,7 @@ class MustacheEmailWriterTest {
                 new PaymentRequest(
                         ORDER,
                         PAYMENT_REQUEST.lines(),
-                        PAYMENT_REQUEST.couponCode(),
+                        PAYMENT_REQUEST.promoCode(),
                         PAYMENT_REQUEST.subtotal(),
                         PAYMENT_REQUEST.discount(),
                         PAYMENT_REQUEST.total(),
@@ -747,7 +747,7 @@ class MustacheEmailWriterTest {
                 new PaymentRequest(
                         ORDER,
                         PAYMENT_REQUEST.lines(),
-                        PAYMENT_REQUEST.couponCode(),
+                        PAYMENT_REQUEST.promoCode(),
                         PAYMENT_REQUEST.subtotal(),
                         PAYMENT_REQUEST.discount(),
                         total,
@@ -963,7 +963,7 @@ class MustacheEmailWriterTest {
     @Test
     void a_coupon_from_the_waitlist_in_both_languages() {
         var facts =
-                new OfferMail.CouponArrived("봄 <와인>", new CouponCode("01AB-34CD-56EF-78GH"), DUE);
+                new OfferMail.CouponArrived("봄 <와인>", new PromoCode("01AB-34CD-56EF-78GH"), DUE);
 
         var korean = WRITER.write(claimed(facts, HANEUL));
         var english = WRITER.write(claimed(facts, JANE));

@@ -8,7 +8,7 @@ import com.winemall.audit.order.KnownOrder.Keeping;
 import com.winemall.audit.order.OrderRepairApi.OrderAndMoney;
 import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReducedLine;
@@ -241,7 +241,7 @@ class OrderRepair implements Repair {
             }
             var trace = participants.trace(id);
             var customer = trace.customerId();
-            var coupon = trace.couponCode();
+            var coupon = trace.promoCode();
             var now = clock.instant();
             return customer == null
                     ? null
@@ -250,7 +250,7 @@ class OrderRepair implements Repair {
                             1,
                             customer,
                             trace.lines(),
-                            coupon == null ? null : new CouponCode(coupon),
+                            coupon == null ? null : new PromoCode(coupon),
                             WhenOutOfStock.CANCEL,
                             null,
                             Duration.ZERO,
@@ -295,7 +295,7 @@ class OrderRepair implements Repair {
                 order.version(),
                 order.customerId(),
                 lines,
-                order.couponCode(),
+                order.promoCode(),
                 order.whenOutOfStock(),
                 order.saleId(),
                 order.paymentWindow(),

@@ -41,7 +41,7 @@ record Participants(ServiceClientFactory clients, String authorization) {
                 Stream.of(stock, coupon, mails().trace(id.value()))
                         .flatMap(it -> Stream.ofNullable(it.customerId()))
                         .findFirst();
-        return new OrderTrace(customer.orElse(null), stock.lines(), coupon.couponCode());
+        return new OrderTrace(customer.orElse(null), stock.lines(), coupon.promoCode());
     }
 
     /// Returns the most recent orders that hold units of a wine, newest first.
@@ -69,7 +69,7 @@ record Participants(ServiceClientFactory clients, String authorization) {
 
     /// @return whether the order's redemption is missing and can be stored
     boolean restoreRedemption(KnownOrder order, boolean isPreview) {
-        var code = order.placed().couponCode();
+        var code = order.placed().promoCode();
         if (code == null || order.couponDiscount() == 0) {
             return false;
         }

@@ -152,7 +152,7 @@ public final class Decider {
                 transition.completed(reply);
             }
             case CouponRejected(_, _, var problem) ->
-                    transition.refused(reply, CancelReason.COUPON_REJECTED, List.of(), problem);
+                    transition.refused(reply, CancelReason.PROMO_CODE_REJECTED, List.of(), problem);
             case StockLost _ -> transition.refused(reply, CancelReason.STOCK_LOST, List.of(), null);
             case StockReleased _, StockReturned _, CouponReturned _ ->
                     transition.compensated(reply);

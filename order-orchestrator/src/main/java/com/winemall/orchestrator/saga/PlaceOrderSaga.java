@@ -5,7 +5,7 @@ import static com.winemall.orchestrator.saga.Step.Kind.COMPENSATABLE;
 import static com.winemall.orchestrator.saga.Step.Kind.PIVOT;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
@@ -53,7 +53,7 @@ public final class PlaceOrderSaga {
     /// Whether the order has a coupon and may be backordered. Its coupon is checked first, so that
     /// an invalid one fails fast instead of after days of waiting.
     private static boolean mayWaitWithCoupon(OrderPlaced order) {
-        return order.couponCode() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER;
+        return order.promoCode() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER;
     }
 
     /// Stock comes first because it can sell out. The coupon follows because its discount depends
@@ -127,13 +127,13 @@ public final class PlaceOrderSaga {
                 saga.version(),
                 saga.order().customerId(),
                 reservation.lines(),
-                saga.order().couponCode(),
+                saga.order().promoCode(),
                 saga.subtotal(),
                 saga.discount(),
                 saga.total(),
                 saga.hasWaitedForUnits(),
                 Objects.requireNonNull(saga.paymentDueAt()),
-                saga.couponMinimum(),
+                saga.promoCodeMinimum(),
                 saga.order().saleId(),
                 saga.order().won());
     }
@@ -150,15 +150,15 @@ public final class PlaceOrderSaga {
                 saga.order().customerId(),
                 cancellation.reason(),
                 cancellation.shortages(),
-                cancellation.couponProblem(),
+                cancellation.promoCodeProblem(),
                 cancellation.note(),
                 cancellation.at(),
                 cancellation.message(),
                 saga.order().replacesBottles() ? true : null);
     }
 
-    private static CouponCode couponOf(Saga saga) {
+    private static PromoCode couponOf(Saga saga) {
         return Objects.requireNonNull(
-                saga.order().couponCode(), "an order without a coupon has no such step");
+                saga.order().promoCode(), "an order without a coupon has no such step");
     }
 }

@@ -3,7 +3,7 @@ package com.winemall.orchestrator.saga;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param dueAt the time at which [SagaTimeoutJob] fires unless a message arrives first
 /// @param answered the ID of the command whose reply was applied last
 /// @param discount the coupon discount, in minor units
-/// @param couponMinimum the redeemed coupon's minimum subtotal, in minor units
+/// @param promoCodeMinimum the redeemed coupon's minimum subtotal, in minor units
 /// @param paymentDueAt the payment deadline
 /// @param paused whether an operator has paused the saga, which then sends no commands
 /// @param orderVersion the version of the newest order event applied
@@ -40,7 +40,7 @@ public record Saga(
         @Nullable CommandId answered,
         @Nullable Reservation reservation,
         long discount,
-        @Nullable Long couponMinimum,
+        @Nullable Long promoCodeMinimum,
         @Nullable Instant paymentDueAt,
         @Nullable Cancellation cancellation,
         boolean paused,
@@ -63,7 +63,7 @@ public record Saga(
                 /* answered= */ null,
                 /* reservation= */ null,
                 /* discount= */ 0,
-                /* couponMinimum= */ null,
+                /* promoCodeMinimum= */ null,
                 /* paymentDueAt= */ null,
                 /* cancellation= */ null,
                 /* paused= */ false,
@@ -83,7 +83,7 @@ public record Saga(
                 /* answered= */ null,
                 reservation,
                 discount,
-                couponMinimum,
+                promoCodeMinimum,
                 paymentDueAt,
                 /* cancellation= */ null,
                 /* paused= */ true,
@@ -103,7 +103,7 @@ public record Saga(
                 answered,
                 reservation == null ? fallback : reservation,
                 paymentDueAt == null ? fallbackDiscount : discount,
-                couponMinimum,
+                promoCodeMinimum,
                 paymentDueAt,
                 cancellation,
                 /* paused= */ false,
@@ -116,7 +116,7 @@ public record Saga(
     }
 
     public boolean hasCoupon() {
-        return order.couponCode() != null;
+        return order.promoCode() != null;
     }
 
     /// The price of all lines, in minor units.
@@ -201,7 +201,7 @@ public record Saga(
     public record Cancellation(
             CancelReason reason,
             List<Shortage> shortages,
-            @Nullable CouponProblem couponProblem,
+            @Nullable PromoCodeProblem promoCodeProblem,
             @Nullable String note,
             Instant at,
             @Nullable List<OrderLine> writtenOff,
@@ -218,9 +218,9 @@ public record Saga(
         static Cancellation ofRejection(
                 CancelReason reason,
                 List<Shortage> shortages,
-                @Nullable CouponProblem couponProblem,
+                @Nullable PromoCodeProblem promoCodeProblem,
                 Instant at) {
-            return new Cancellation(reason, shortages, couponProblem, null, at, null, null);
+            return new Cancellation(reason, shortages, promoCodeProblem, null, at, null, null);
         }
 
         public static Cancellation of(
@@ -229,7 +229,7 @@ public record Saga(
         }
 
         public Cancellation without(@Nullable List<OrderLine> units) {
-            return new Cancellation(reason, shortages, couponProblem, note, at, units, message);
+            return new Cancellation(reason, shortages, promoCodeProblem, note, at, units, message);
         }
     }
 }

@@ -53,7 +53,7 @@ public interface SagaQueryRepository {
     record Entry(Saga saga, Instant createdAt, Instant updatedAt) {}
 
     /// @param text the search text: an order ID or its last eight characters, a customer or product
-    ///   ID, a coupon code, or part of a wine name or cancellation note
+    ///   ID, a promo code, or part of a wine name or cancellation note
     record Search(
             @Nullable SagaState state,
             @Nullable SagaPhase phase,

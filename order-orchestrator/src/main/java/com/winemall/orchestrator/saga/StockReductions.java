@@ -37,8 +37,8 @@ final class StockReductions {
     private static List<Message> commands(Saga saga, OrderReduced event) {
         var id = new CommandId(saga.orderId() + "/" + STEP + "/" + event.version());
         var reduce = new ReduceStock(id, saga.orderId(), event.version(), event.left());
-        var coupon = saga.order().couponCode();
-        return coupon == null || !event.couponLapsed()
+        var coupon = saga.order().promoCode();
+        return coupon == null || !event.promoCodeLapsed()
                 ? List.of(reduce)
                 : List.of(
                         new ReturnCoupon(couponCommandId(saga.orderId()), saga.orderId(), coupon),

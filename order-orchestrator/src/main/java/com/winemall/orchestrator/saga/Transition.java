@@ -2,7 +2,7 @@ package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
@@ -36,7 +36,7 @@ final class Transition {
     private @Nullable CommandId answered;
     private @Nullable Reservation reservation;
     private long discount;
-    private @Nullable Long couponMinimum;
+    private @Nullable Long promoCodeMinimum;
     private @Nullable Instant paymentDueAt;
     private @Nullable Cancellation cancellation;
     private boolean paused;
@@ -61,7 +61,7 @@ final class Transition {
         this.answered = saga.answered();
         this.reservation = saga.reservation();
         this.discount = saga.discount();
-        this.couponMinimum = saga.couponMinimum();
+        this.promoCodeMinimum = saga.promoCodeMinimum();
         this.paymentDueAt = saga.paymentDueAt();
         this.cancellation = saga.cancellation();
         this.paused = saga.paused();
@@ -109,7 +109,7 @@ final class Transition {
 
     void discount(long amount, @Nullable Long minimum) {
         discount = amount;
-        couponMinimum = minimum;
+        promoCodeMinimum = minimum;
     }
 
     void completed(SagaReply reply) {
@@ -125,9 +125,9 @@ final class Transition {
             SagaReply reply,
             CancelReason reason,
             List<Shortage> shortages,
-            @Nullable CouponProblem couponProblem) {
+            @Nullable PromoCodeProblem promoCodeProblem) {
         stepEnded(answered(reply, Direction.FORWARD).name());
-        cancel(Cancellation.ofRejection(reason, shortages, couponProblem, now));
+        cancel(Cancellation.ofRejection(reason, shortages, promoCodeProblem, now));
     }
 
     void compensated(SagaReply reply) {
@@ -366,7 +366,7 @@ final class Transition {
                 answered,
                 reservation,
                 discount,
-                couponMinimum,
+                promoCodeMinimum,
                 paymentDueAt,
                 cancellation,
                 paused,

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
@@ -160,7 +160,7 @@ class DeciderTest {
                                 command(order, "apply-coupon", "forward"),
                                 order.orderId(),
                                 order.customerId(),
-                                order.couponCode(),
+                                order.promoCode(),
                                 60_000));
     }
 
@@ -347,7 +347,7 @@ class DeciderTest {
                                 command(order, "check-coupon", "forward"),
                                 order.orderId(),
                                 order.customerId(),
-                                Objects.requireNonNull(order.couponCode())));
+                                Objects.requireNonNull(order.promoCode())));
         assertThat(only(reply(decision.saga(), checked(order)))).isInstanceOf(ReserveStock.class);
     }
 
@@ -358,12 +358,12 @@ class DeciderTest {
                 new CouponRejected(
                         command(order, "check-coupon", "forward"),
                         order.orderId(),
-                        CouponProblem.UNKNOWN);
+                        PromoCodeProblem.UNKNOWN);
 
         var canceled = outcome(reply(started(order), rejected), OrderCanceled.class);
 
-        assertThat(canceled.reason()).isEqualTo(CancelReason.COUPON_REJECTED);
-        assertThat(canceled.couponProblem()).isEqualTo(CouponProblem.UNKNOWN);
+        assertThat(canceled.reason()).isEqualTo(CancelReason.PROMO_CODE_REJECTED);
+        assertThat(canceled.promoCodeProblem()).isEqualTo(PromoCodeProblem.UNKNOWN);
     }
 
     @Test
@@ -385,14 +385,14 @@ class DeciderTest {
                 new CouponRejected(
                         command(order, "apply-coupon", "forward"),
                         order.orderId(),
-                        CouponProblem.EXPIRED);
+                        PromoCodeProblem.EXPIRED);
 
         var decision = reply(served, rejected);
 
         var completed = outcome(decision, OrderCompleted.class);
         assertThat(completed.discount()).isZero();
         assertThat(completed.total()).isEqualTo(60_000);
-        assertThat(completed.couponCode()).isEqualTo(order.couponCode());
+        assertThat(completed.promoCode()).isEqualTo(order.promoCode());
         // The refused coupon needs no compensation.
         assertThat(only(event(decision.saga(), cancelRequest(order))))
                 .isInstanceOf(ReleaseStock.class);
@@ -498,7 +498,7 @@ class DeciderTest {
                         new CouponRejected(
                                 command(order, "apply-coupon", "forward"),
                                 order.orderId(),
-                                CouponProblem.EXPIRED));
+                                PromoCodeProblem.EXPIRED));
 
         var ended = reply(refused.saga(), released(order));
 
@@ -510,8 +510,8 @@ class DeciderTest {
                                 order.orderId(),
                                 order.lines()));
         var canceled = outcome(ended, OrderCanceled.class);
-        assertThat(canceled.reason()).isEqualTo(CancelReason.COUPON_REJECTED);
-        assertThat(canceled.couponProblem()).isEqualTo(CouponProblem.EXPIRED);
+        assertThat(canceled.reason()).isEqualTo(CancelReason.PROMO_CODE_REJECTED);
+        assertThat(canceled.promoCodeProblem()).isEqualTo(PromoCodeProblem.EXPIRED);
     }
 
     @Test

@@ -21,7 +21,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.Shortage;
@@ -195,7 +195,7 @@ class PlaceOrderIT {
     void a_refused_coupon_releases_the_stock() {
         var order = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
 
-        mall.reply(couponRejected(order, CouponProblem.EXPIRED));
+        mall.reply(couponRejected(order, PromoCodeProblem.EXPIRED));
         var release = mall.awaitCommand(order, ReleaseStock.class);
         assertThat(mall.outcomes(order)).isEmpty();
         mall.reply(released(order));
@@ -212,9 +212,9 @@ class PlaceOrderIT {
                                 order.orderId(),
                                 4,
                                 order.customerId(),
-                                CancelReason.COUPON_REJECTED,
+                                CancelReason.PROMO_CODE_REJECTED,
                                 List.of(),
-                                CouponProblem.EXPIRED,
+                                PromoCodeProblem.EXPIRED,
                                 null,
                                 clock.instant()));
     }
@@ -329,7 +329,7 @@ class PlaceOrderIT {
     @Test
     void a_cancellation_changes_nothing_during_and_after_compensation() {
         var order = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
-        mall.reply(couponRejected(order, CouponProblem.USED));
+        mall.reply(couponRejected(order, PromoCodeProblem.USED));
         mall.awaitCommand(order, ReleaseStock.class);
 
         mall.publish(mall.cancelRequest(order));
@@ -340,7 +340,7 @@ class PlaceOrderIT {
 
         // A repeated event repeats the outcome.
         assertThat(mall.awaitOutcomes(2, order, OrderCanceled.class)).containsOnly(canceled);
-        assertThat(canceled.reason()).isEqualTo(CancelReason.COUPON_REJECTED);
+        assertThat(canceled.reason()).isEqualTo(CancelReason.PROMO_CODE_REJECTED);
         assertThat(kindsOfCommands(order))
                 .containsExactly(ReserveStock.class, ReleaseStock.class, RedeemCoupon.class);
     }

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
@@ -41,7 +41,7 @@ public final class SagaFixtures {
     }
 
     public static OrderPlaced anOrderWithCoupon() {
-        return order(new CouponCode("SPRING"), WhenOutOfStock.CANCEL, null);
+        return order(new PromoCode("SPRING"), WhenOutOfStock.CANCEL, null);
     }
 
     static OrderPlaced anOrderThatWaits() {
@@ -49,7 +49,7 @@ public final class SagaFixtures {
     }
 
     static OrderPlaced anOrderThatWaitsWithCoupon() {
-        return order(new CouponCode("SPRING"), WhenOutOfStock.BACKORDER, null);
+        return order(new PromoCode("SPRING"), WhenOutOfStock.BACKORDER, null);
     }
 
     static OrderPlaced anOrderOf(SaleId event) {
@@ -82,7 +82,7 @@ public final class SagaFixtures {
                 order.version(),
                 order.customerId(),
                 order.lines(),
-                order.couponCode(),
+                order.promoCode(),
                 order.whenOutOfStock(),
                 order.saleId(),
                 order.paymentWindow(),
@@ -105,7 +105,7 @@ public final class SagaFixtures {
                 order.version(),
                 order.customerId(),
                 order.lines(),
-                order.couponCode(),
+                order.promoCode(),
                 order.whenOutOfStock(),
                 order.saleId(),
                 order.paymentWindow(),
@@ -118,7 +118,7 @@ public final class SagaFixtures {
     }
 
     private static OrderPlaced order(
-            @Nullable CouponCode coupon, WhenOutOfStock whenOutOfStock, @Nullable SaleId event) {
+            @Nullable PromoCode coupon, WhenOutOfStock whenOutOfStock, @Nullable SaleId event) {
         return new OrderPlaced(
                 new OrderId(new UUID(0, 1)),
                 1,

@@ -86,7 +86,7 @@ class StockReductionsTest {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         OrderCompleted.class,
-                        it -> assertThat(it.couponMinimum()).isEqualTo(50_000));
+                        it -> assertThat(it.promoCodeMinimum()).isEqualTo(50_000));
         var lapsed =
                 new OrderReduced(
                         order.orderId(),
@@ -104,7 +104,7 @@ class StockReductionsTest {
         var returnId = new CommandId(order.orderId() + "/return-lapsed-coupon");
         assertThat(decision.messages())
                 .containsExactly(
-                        new ReturnCoupon(returnId, order.orderId(), withCoupon.couponCode()),
+                        new ReturnCoupon(returnId, order.orderId(), withCoupon.promoCode()),
                         new ReduceStock(id, order.orderId(), 6, LEFT));
         var returned = reply(completed.saga(), new CouponReturned(returnId, order.orderId()));
         assertThat(returned.saga()).isEqualTo(completed.saga());

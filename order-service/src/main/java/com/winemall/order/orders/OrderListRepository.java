@@ -55,7 +55,7 @@ public interface OrderListRepository {
 
     /// @param status the status filter, or null for all statuses
     /// @param text the id of an order or its last eight characters, the id of a customer, a product
-    ///   or a sale, a coupon code, a tracking number, or a part of a wine's name; null for all. The
+    ///   or a sale, a promo code, a tracking number, or a part of a wine's name; null for all. The
     ///   numbers of orders and parcels may have any separators, and may stand inside a longer text.
     /// @param placed the days on which the orders were placed
     /// @param refunded the filter on [Order#isRefunded], or null for all orders

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponEvent;
@@ -350,7 +350,7 @@ class LiveIT {
                 campaign,
                 customer,
                 2,
-                new CouponCode("SECRET-SECRET-AA"),
+                new PromoCode("SECRET-SECRET-AA"),
                 "Spring",
                 true,
                 at.plusSeconds(3_600),

@@ -111,7 +111,7 @@ class DataLossGateIT {
     @Test
     void a_data_loss_that_another_service_publishes_stops_what_relies_on_its_database()
             throws Exception {
-        var withCoupon = ",\"couponCode\":\"SPRING\"";
+        var withCoupon = ",\"promoCode\":\"SPRING\"";
         try {
             publish("coupon-service", true);
             awaitAsTimePasses().untilAsserted(() -> assertThatThrownBy(gate::requireCoupons));

@@ -355,11 +355,11 @@ class CheckoutPagesIT extends ShoppingTest {
         open(addWine(7));
         checkOut();
         assertThat(button("Order and pay 200,000 won")).isVisible();
-        unpaidOrder(customer, Map.of("couponCode", code));
+        unpaidOrder(customer, Map.of("promoCode", code));
 
         orderAndPay("200,000 won");
 
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("coupon could not be used");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("promo code could not be used");
         orderAndPay("250,000 won");
         assertThat(leavePayment(customer).total()).isEqualTo(250_000);
     }
@@ -389,8 +389,8 @@ class CheckoutPagesIT extends ShoppingTest {
         logIn();
         open(addWine(7));
         checkOut();
-        applyCode(code, "Coupon applied.");
-        unpaidOrder(shop.newShopper(), Map.of("couponCode", code));
+        applyCode(code, "Code applied.");
+        unpaidOrder(shop.newShopper(), Map.of("promoCode", code));
 
         orderAndPay("200,000 won");
 
@@ -399,7 +399,7 @@ class CheckoutPagesIT extends ShoppingTest {
     }
 
     private void applyCode(String code, String expectedMessage) {
-        field("Coupon code").fill(code);
+        field("Promo code").fill(code);
         button("Apply").click();
         assertThat(page.getByText(expectedMessage)).isVisible();
     }

@@ -732,7 +732,7 @@ class ConsoleIT extends ConsoleTest {
         var customer = shop.newShopper();
         var shipped = ship(buy(customer, wine, 1, DELIVERY));
         var coupon = customer.claim(merchant.startCampaign(1, 50_000, Map.of())).expect(201).body();
-        var discounted = customer.order(wine, 2, Map.of("couponCode", coupon.get("couponCode")));
+        var discounted = customer.order(wine, 2, Map.of("promoCode", coupon.get("couponCode")));
         openAsAdministrator("/console/orders?q=" + wine.id());
         assertThat(row(numberOf(shipped)).locator(".badge")).hasText("shipped");
 

@@ -509,7 +509,7 @@ class DeliveryPagesIT extends ShoppingTest {
     /// Like [#paid], with a coupon for 50,000 won whose minimum one bottle would not reach.
     private Order paidWithCoupon() {
         var coupon = giveCoupon(customer, 300_000);
-        return customer.order(addWine(2), 2, Map.of("fulfilment", HOME, "couponCode", coupon))
+        return customer.order(addWine(2), 2, Map.of("fulfilment", HOME, "promoCode", coupon))
                 .pay();
     }
 

@@ -309,7 +309,7 @@ class PicturesIT extends ConsoleTest {
     @Order(11)
     void stock_rollback() {
         var order =
-                newCustomer("Sora").order(sample("Talbot"), 1, Map.of("couponCode", "MISTYPED"));
+                newCustomer("Sora").order(sample("Talbot"), 1, Map.of("promoCode", "MISTYPED"));
 
         openConsole("/console/orders/" + order.awaitStatus("CANCELLED").id(), 1400);
 

@@ -99,7 +99,7 @@ class SagaPagesIT extends ConsoleTest {
 
     private Order compensatedOrder() {
         return shop.newShopper()
-                .order(merchant.addWine(2), 2, Map.of("couponCode", "MISTYPED"))
+                .order(merchant.addWine(2), 2, Map.of("promoCode", "MISTYPED"))
                 .awaitStatus("CANCELLED");
     }
 }

@@ -654,15 +654,15 @@ class StorefrontIT extends ShoppingTest {
         link("View basket").click();
         assertThat(minors).isVisible();
 
-        page.getByLabel("Coupon code").fill("AAAA-AAAA-AAAA-AAAA");
+        page.getByLabel("Promo code").fill("AAAA-AAAA-AAAA-AAAA");
         button("Apply").click();
         assertThat(page.getByText("We could not find this code")).isVisible();
-        page.getByLabel("Coupon code")
+        page.getByLabel("Promo code")
                 .fill(code.toLowerCase(Locale.ROOT).replaceFirst("-", " ").replaceFirst("-", ""));
         button("Apply").click();
         assertThat(page.getByText("for orders of 300,000 won or more")).isVisible();
         button("Increase quantity").click();
-        assertThat(page.getByText("Coupon applied.")).isVisible();
+        assertThat(page.getByText("Code applied.")).isVisible();
         orderAndPay("450,000 won");
 
         assertThat(leavePayment(customer).total()).isEqualTo(450_000);

@@ -241,7 +241,7 @@ final class MoneyActions {
                         it.reinstatement().place(late, by, TIME_TO_PAY, shop.stock.unclaimed()));
         if (outcome instanceof ReinstatementRules.Outcome.Placed(var placed) && isNew) {
             var successor = shop.notesOf(placed.id());
-            successor.coupon = placed.checkout().couponCode() == null ? Coupon.NONE : lapsed.coupon;
+            successor.coupon = placed.checkout().promoCode() == null ? Coupon.NONE : lapsed.coupon;
             successor.entries.putAll(lapsed.entries);
             lapsed.entries.clear();
             if (late != null) {

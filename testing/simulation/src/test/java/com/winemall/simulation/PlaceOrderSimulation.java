@@ -42,7 +42,7 @@ class PlaceOrderSimulation {
                     "DELIVERED, refunded",
                     "STOCK_OUT",
                     "STOCK_OUT of a sale",
-                    "COUPON_REJECTED",
+                    "PROMO_CODE_REJECTED",
                     "SOLD_AT_POS",
                     "SOLD_AT_POS, voided",
                     "WAIT_EXPIRED",

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -31,7 +31,7 @@ final class SimulatedCoupons implements SimulatedService {
     static final NormalizedCode CODE = new NormalizedCode("0123456789ABCDEF");
     static final CustomerId OWNER = new CustomerId(new UUID(2, 0));
 
-    static final CouponCode DISCOUNT_CODE = new CouponCode("WELCOME10");
+    static final PromoCode DISCOUNT_CODE = new PromoCode("WELCOME10");
 
     /// The customers who know the discount code. It has two uses, and one per customer.
     static final List<CustomerId> CODE_USERS =

@@ -1,6 +1,6 @@
 package com.winemall.simulation;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
@@ -163,7 +163,7 @@ final class SimulatedShop {
         return placed;
     }
 
-    private CouponCode issue(Coupon coupon, Customer owner) {
+    private PromoCode issue(Coupon coupon, Customer owner) {
         var code = new NormalizedCode("%016d".formatted(++ids));
         coupons.add(
                 new AssignedCoupon(

@@ -226,7 +226,7 @@ final class World {
 
     /// Others used it while the order waited.
     private boolean lostItsCoupon(Order order) {
-        return order.checkout().couponCode() != null
+        return order.checkout().promoCode() != null
                 && !told.hasDiscount(order.id())
                 && stock.holdOf(order.id()).isBackorder();
     }
@@ -578,7 +578,7 @@ final class World {
     private void keptMakesSense(Order order, Saga saga) {
         var id = order.id();
         boolean hasCoupon =
-                order.checkout().couponCode() != null
+                order.checkout().promoCode() != null
                         && stock.holdOf(id) != null
                         && !lostItsCoupon(order);
         require(

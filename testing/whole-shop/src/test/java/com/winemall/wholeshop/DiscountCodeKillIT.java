@@ -113,7 +113,7 @@ class DiscountCodeKillIT {
         eventually()
                 .untilAsserted(() -> {
                     assertThat(orders("true")).hasSize(discounted + rejected + expired);
-                    assertThat(orders("reason = 'COUPON_REJECTED'")).hasSize(rejected);
+                    assertThat(orders("reason = 'PROMO_CODE_REJECTED'")).hasSize(rejected);
                     assertThat(orders("status = 'TIMEOUT'")).hasSize(expired);
                     assertThat(orders("status = 'NOTPAYED' and discount = " + DISCOUNT))
                             .hasSize(discounted)
@@ -134,7 +134,7 @@ class DiscountCodeKillIT {
     private static List<String> orders(String condition) {
         return MallDatabases.run(
                 "orders",
-                "select id from customer_order where coupon_code = '%s' and %s",
+                "select id from customer_order where promo_code = '%s' and %s",
                 CODE,
                 condition);
     }

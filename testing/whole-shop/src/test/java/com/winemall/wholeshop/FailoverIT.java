@@ -363,7 +363,7 @@ class FailoverIT {
                 new HashMap<>(
                         Map.of("lines", List.of(Map.of("productId", wine, "quantity", quantity))));
         if (coupon != null) {
-            order.put("couponCode", coupon);
+            order.put("promoCode", coupon);
         }
         return order;
     }

@@ -363,9 +363,9 @@ abstract class KillsUnderLoad {
 
         private Map<String, Object> body(Scenario scenario, String own, String anothers) {
             return switch (scenario) {
-                case WITH_COUPON -> Map.of("lines", List.of(line(plenty)), "couponCode", own);
+                case WITH_COUPON -> Map.of("lines", List.of(line(plenty)), "promoCode", own);
                 case WITH_ANOTHER_CUSTOMERS_COUPON ->
-                        Map.of("lines", List.of(line(plenty)), "couponCode", anothers);
+                        Map.of("lines", List.of(line(plenty)), "promoCode", anothers);
                 case SCARCE -> Map.of("lines", List.of(line(scarce)));
                 case TWO_LINES -> Map.of("lines", List.of(line(plenty), line(other)));
             };

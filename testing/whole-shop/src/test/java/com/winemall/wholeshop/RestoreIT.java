@@ -152,7 +152,7 @@ class RestoreIT {
     private static String order(Customer customer, String wine, String coupon) {
         var lines = List.of(Map.of("productId", wine, "quantity", 1));
         var token = customer.accessToken();
-        var body = Map.of("lines", lines, "couponCode", coupon);
+        var body = Map.of("lines", lines, "promoCode", coupon);
         var key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
         var id =
                 eventually()

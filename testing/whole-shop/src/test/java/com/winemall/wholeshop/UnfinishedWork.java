@@ -63,14 +63,14 @@ final class UnfinishedWork {
         var customer = shop.newCustomer();
         var coupon = shop.offers().claim(shop.offers().campaign("Unpaid", 1), customer);
         var kept = shop.order(customer, wine, 1, Map.of());
-        var givenUp = shop.order(customer, wine, 2, Map.of("couponCode", coupon));
+        var givenUp = shop.order(customer, wine, 2, Map.of("promoCode", coupon));
         long discounted = shop.get(givenUp).get("total").asLong();
         return () -> {
             shop.pay(customer, kept);
             client.post(givenUp + "/cancellation", customer.accessToken(), Map.of()).expect(202);
             shop.await("/api/products/" + wine + "/stock", it -> it.get("available").asInt() == 2);
 
-            var again = shop.order(customer, wine, 2, Map.of("couponCode", coupon));
+            var again = shop.order(customer, wine, 2, Map.of("promoCode", coupon));
             assertThat(shop.get(again).get("total").asLong()).isEqualTo(discounted);
         };
     }

@@ -139,7 +139,7 @@ class UpdateIT {
         shop.awaitRefunds(won, 1);
 
         var coupon = offers.claim(offers.campaign(stage, 1), customer);
-        var more = Map.of("couponCode", coupon, "fulfilment", ShopCalls.DELIVERY);
+        var more = Map.of("promoCode", coupon, "fulfilment", ShopCalls.DELIVERY);
         var sent = shop.pay(customer, shop.order(customer, offers.wine("Stage", 1), 1, more));
         shop.ship(sent);
         shop.awaitMail(customer, ShopCalls.TRACKING_NUMBER);

@@ -103,7 +103,7 @@ class WatchingIT {
                                 Map.of(
                                         "lines",
                                         List.of(Map.of("productId", wine, "quantity", 100)),
-                                        "couponCode",
+                                        "promoCode",
                                         coupon),
                                 headers)
                         .expect(202)

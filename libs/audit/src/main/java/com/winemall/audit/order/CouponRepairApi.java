@@ -1,6 +1,6 @@
 package com.winemall.audit.order;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.clients.ReadTimeout;
 import java.util.UUID;
@@ -26,5 +26,5 @@ public interface CouponRepairApi {
             @PathVariable UUID id, @RequestBody LostRedemption body, @RequestParam boolean preview);
 
     /// @param discount the discount in minor units
-    record LostRedemption(CouponCode couponCode, long discount, CustomerId customerId) {}
+    record LostRedemption(PromoCode promoCode, long discount, CustomerId customerId) {}
 }

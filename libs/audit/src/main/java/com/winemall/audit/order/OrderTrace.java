@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /// What a service still knows about an order that order-service may have lost.
 ///
 /// @param lines the order lines; empty if the service does not know them
-/// @param couponCode the code of a coupon that the order uses
+/// @param promoCode the promo code that the order uses
 public record OrderTrace(
-        @Nullable CustomerId customerId, List<OrderLine> lines, @Nullable String couponCode) {
+        @Nullable CustomerId customerId, List<OrderLine> lines, @Nullable String promoCode) {
 
     public static final OrderTrace NONE = new OrderTrace(null, List.of(), null);
 }

@@ -1,7 +1,7 @@
 package com.winemall.contracts.coupon;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
@@ -14,7 +14,7 @@ public sealed interface CouponCommand extends Message {
 
     OrderId orderId();
 
-    CouponCode couponCode();
+    PromoCode promoCode();
 
     @Override
     default String key() {
@@ -24,7 +24,7 @@ public sealed interface CouponCommand extends Message {
     /// Check whether the customer could use the coupon now. Other orders may use it meanwhile.
     @WireName("CheckCoupon")
     record CheckCoupon(
-            CommandId commandId, OrderId orderId, CustomerId customerId, CouponCode couponCode)
+            CommandId commandId, OrderId orderId, CustomerId customerId, PromoCode promoCode)
             implements CouponCommand {}
 
     /// Redeem the coupon for the order.
@@ -35,13 +35,13 @@ public sealed interface CouponCommand extends Message {
             CommandId commandId,
             OrderId orderId,
             CustomerId customerId,
-            CouponCode couponCode,
+            PromoCode promoCode,
             long subtotal)
             implements CouponCommand {}
 
     /// Compensating command. The order was cancelled: make the coupon usable again. Also valid if
     /// `RedeemCoupon` has not arrived.
     @WireName("ReturnCoupon")
-    record ReturnCoupon(CommandId commandId, OrderId orderId, CouponCode couponCode)
+    record ReturnCoupon(CommandId commandId, OrderId orderId, PromoCode promoCode)
             implements CouponCommand {}
 }

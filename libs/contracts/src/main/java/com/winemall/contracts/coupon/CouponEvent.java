@@ -1,7 +1,7 @@
 package com.winemall.contracts.coupon;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.WireName;
@@ -29,7 +29,7 @@ public sealed interface CouponEvent extends Message {
             CampaignId campaignId,
             CustomerId customerId,
             long version,
-            CouponCode couponCode,
+            PromoCode couponCode,
             String campaignName,
             boolean fromWaitlist,
             Instant validUntil,

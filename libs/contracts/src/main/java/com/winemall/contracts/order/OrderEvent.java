@@ -2,7 +2,7 @@ package com.winemall.contracts.order;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
@@ -51,7 +51,7 @@ public sealed interface OrderEvent extends Message {
             long version,
             CustomerId customerId,
             List<OrderLine> lines,
-            @Nullable CouponCode couponCode,
+            @Nullable PromoCode promoCode,
             WhenOutOfStock whenOutOfStock,
             @Nullable SaleId saleId,
             Duration paymentWindow,
@@ -280,7 +280,7 @@ public sealed interface OrderEvent extends Message {
     /// @param total the remaining total, in minor units
     /// @param repriced the price increase of the remaining items, in minor units, because they no
     ///   longer reach the coupon minimum or the free delivery threshold; absent if there is none
-    /// @param couponLapsed whether the order has lost all of its discount in this way, so that its
+    /// @param promoCodeLapsed whether the order has lost all of its discount in this way, so that its
     ///   coupon is to be returned
     @WireName("OrderReduced")
     record OrderReduced(
@@ -292,7 +292,7 @@ public sealed interface OrderEvent extends Message {
             long total,
             Instant reducedAt,
             @Nullable Long repriced,
-            boolean couponLapsed)
+            boolean promoCodeLapsed)
             implements OrderEvent {
         public OrderReduced {
             removed = List.copyOf(removed);

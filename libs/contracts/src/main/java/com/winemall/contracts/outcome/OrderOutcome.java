@@ -1,8 +1,8 @@
 package com.winemall.contracts.outcome;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
@@ -33,13 +33,13 @@ public sealed interface OrderOutcome extends Message {
 
     /// Stock is reserved and the coupon redeemed: the customer can pay.
     ///
-    /// @param couponCode the code in the order; without a discount if the coupon was no longer
+    /// @param promoCode the code in the order; without a discount if the coupon was no longer
     ///   valid when the order left the backorder queue
     /// @param subtotal the subtotal in minor units
     /// @param discount the discount in minor units
     /// @param total the amount to pay in minor units: subtotal - discount + delivery cost
     /// @param paymentDueAt the payment deadline
-    /// @param couponMinimum the subtotal that the redeemed coupon requires, in minor units; absent
+    /// @param promoCodeMinimum the subtotal that the redeemed coupon requires, in minor units; absent
     ///   if there is none
     /// @param saleId the sale that the order comes from; absent for the catalogue
     /// @param won true if the order was won in a ballot, and otherwise absent
@@ -49,13 +49,13 @@ public sealed interface OrderOutcome extends Message {
             long version,
             CustomerId customerId,
             List<PricedLine> lines,
-            @Nullable CouponCode couponCode,
+            @Nullable PromoCode promoCode,
             long subtotal,
             long discount,
             long total,
             boolean reservedAfterWait,
             Instant paymentDueAt,
-            @Nullable Long couponMinimum,
+            @Nullable Long promoCodeMinimum,
             @Nullable SaleId saleId,
             @Nullable Boolean won)
             implements OrderOutcome {
@@ -95,7 +95,7 @@ public sealed interface OrderOutcome extends Message {
     /// The order is cancelled, and its stock and coupon are released.
     ///
     /// @param shortages the lines without enough stock, for STOCK_OUT and PRODUCT_NOT_FOUND
-    /// @param couponProblem the rejection reason, for COUPON_REJECTED
+    /// @param promoCodeProblem the rejection reason, for PROMO_CODE_REJECTED
     /// @param note the customer's or operator's comment
     /// @param message the operator's message to the customer
     /// @param replacement true if this was a replacement order; otherwise absent
@@ -106,7 +106,7 @@ public sealed interface OrderOutcome extends Message {
             CustomerId customerId,
             CancelReason reason,
             List<Shortage> shortages,
-            @Nullable CouponProblem couponProblem,
+            @Nullable PromoCodeProblem promoCodeProblem,
             @Nullable String note,
             Instant at,
             @Nullable String message,
@@ -123,7 +123,7 @@ public sealed interface OrderOutcome extends Message {
                 CustomerId customerId,
                 CancelReason reason,
                 List<Shortage> shortages,
-                @Nullable CouponProblem couponProblem,
+                @Nullable PromoCodeProblem promoCodeProblem,
                 @Nullable String note,
                 Instant at) {
             this(
@@ -132,7 +132,7 @@ public sealed interface OrderOutcome extends Message {
                     customerId,
                     reason,
                     shortages,
-                    couponProblem,
+                    promoCodeProblem,
                     note,
                     at,
                     null,

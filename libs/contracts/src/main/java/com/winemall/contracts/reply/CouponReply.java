@@ -1,7 +1,7 @@
 package com.winemall.contracts.reply;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WireName;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public sealed interface CouponReply extends SagaReply {
 
     /// The coupon cannot be used for the order.
     @WireName("CouponRejected")
-    record CouponRejected(CommandId commandId, OrderId orderId, CouponProblem problem)
+    record CouponRejected(CommandId commandId, OrderId orderId, PromoCodeProblem problem)
             implements CouponReply {}
 
     /// The order no longer uses a coupon. A late `RedeemCoupon` for it will be rejected.

@@ -77,10 +77,10 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     private static final String HAS_NUMBER =
             """
             (right(order_id::text, 8) = any(:numbers::text[])
-             or lower(order_placed ->> 'couponCode') = :text)
+             or lower(order_placed ->> 'promoCode') = :text)
             """;
 
-    /// A coupon code must match as a whole. For wine names and notes, a substring is enough.
+    /// A promo code must match as a whole. For wine names and notes, a substring is enough.
     private static final String HAS_TEXT =
             """
             (%s

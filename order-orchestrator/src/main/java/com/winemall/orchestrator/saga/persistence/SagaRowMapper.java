@@ -44,7 +44,7 @@ class SagaRowMapper {
                         saga.answered(),
                         saga.reservation(),
                         saga.discount(),
-                        saga.couponMinimum(),
+                        saga.promoCodeMinimum(),
                         saga.paymentDueAt(),
                         saga.cancellation()));
     }
@@ -61,7 +61,7 @@ class SagaRowMapper {
                 data.answered(),
                 data.reservation(),
                 data.discount(),
-                data.couponMinimum(),
+                data.promoCodeMinimum(),
                 data.paymentDueAt(),
                 data.cancellation(),
                 row.getBoolean("paused"),
@@ -77,7 +77,7 @@ class SagaRowMapper {
             @Nullable CommandId answered,
             @Nullable Reservation reservation,
             long discount,
-            @Nullable Long couponMinimum,
+            @Nullable Long promoCodeMinimum,
             @Nullable Instant paymentDueAt,
             @Nullable Cancellation cancellation) {}
 }

@@ -69,7 +69,7 @@ class SagaController {
     /// @param phase the phase to filter by. `COMPENSATED` covers the last 24 hours
     /// @param stuck true to return only stuck sagas
     /// @param reason the cancellation reason to filter by
-    /// @param q an order ID or its last eight characters, a customer or product ID, a coupon code,
+    /// @param q an order ID or its last eight characters, a customer or product ID, a promo code,
     ///   or part of a product name or cancellation reason
     @Operation(
             summary = "List sagas",

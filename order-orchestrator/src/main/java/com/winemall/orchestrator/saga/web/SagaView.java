@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// @param dueAt when the saga's next timeout is due
 /// @param stuckReason why the saga is stuck, if it is
 /// @param reason the cancellation reason, if any
-/// @param couponProblem why the coupon was rejected, if it was
+/// @param promoCodeProblem why the coupon was rejected, if it was
 /// @param shortages the lines that could not be reserved
 /// @param paused whether an operator has paused the saga
 /// @param createdAt the creation time
@@ -54,7 +54,7 @@ record SagaView(
         @Nullable Instant dueAt,
         @Nullable String stuckReason,
         @Nullable CancelReason reason,
-        @Nullable CouponProblem couponProblem,
+        @Nullable PromoCodeProblem promoCodeProblem,
         @Nullable List<ShortageView> shortages,
         boolean paused,
         Instant createdAt,
@@ -81,7 +81,7 @@ record SagaView(
                 saga.dueAt(),
                 stuckReason,
                 saga.cancelReason(),
-                cancellation == null ? null : cancellation.couponProblem(),
+                cancellation == null ? null : cancellation.promoCodeProblem(),
                 cancellation == null
                         ? null
                         : cancellation.shortages().stream().map(ShortageView::of).toList(),

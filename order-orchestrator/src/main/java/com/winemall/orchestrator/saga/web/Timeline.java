@@ -2,7 +2,7 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
@@ -192,16 +192,16 @@ final class Timeline {
                 worded(TimelineCode.STOCK_REJECTED, shortages(rejected), missing));
     }
 
-    private void couponRejected(LogEntry logged, CouponProblem problem) {
+    private void couponRejected(LogEntry logged, PromoCodeProblem problem) {
         var entry =
-                worded(TimelineCode.COUPON_REJECTED, texts.sentence("coupon." + problem), problem);
-        if (logged.reason() != CancelReason.COUPON_REJECTED) {
+                worded(TimelineCode.PROMO_CODE_REJECTED, texts.sentence("coupon." + problem), problem);
+        if (logged.reason() != CancelReason.PROMO_CODE_REJECTED) {
             tell(entry.followedBy(texts.sentence("coupon.fullPrice")));
             return;
         }
         boolean hasStock = logged.state() != SagaState.ORDER_CANCELED;
         tellCancellation(
-                CancelReason.COUPON_REJECTED,
+                CancelReason.PROMO_CODE_REJECTED,
                 hasStock ? entry.followedBy(texts.sentence("next.release")) : entry);
     }
 
@@ -379,7 +379,7 @@ final class Timeline {
                     case OVERDUE -> wasReady ? "pickup.missed" : "payment.expired";
                     case OPERATOR,
                             STOCK_OUT,
-                            COUPON_REJECTED,
+                            PROMO_CODE_REJECTED,
                             PRODUCT_NOT_FOUND,
                             INELIGIBLE,
                             STOCK_LOST,

@@ -37,7 +37,7 @@ enum TimelineCode {
 
     COUPON_REDEEMED("APPLY_COUPON", DONE, "amount"),
     /// The order goes on at the full price, unless the entry has a `reason`.
-    COUPON_REJECTED("APPLY_COUPON", REFUSED, "problem"),
+    PROMO_CODE_REJECTED("APPLY_COUPON", REFUSED, "problem"),
     COUPON_RETURNED("APPLY_COUPON", ENDED),
 
     PAYMENT_REQUESTED("PAYMENT", WAITING, "amount"),

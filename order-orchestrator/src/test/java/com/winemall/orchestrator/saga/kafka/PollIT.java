@@ -166,7 +166,7 @@ class PollIT {
         for (var order : all) {
             assertThat(mall.commands(order).stream().distinct())
                     .as("each command is the same however often it is sent")
-                    .hasSize(order.couponCode() == null ? 1 : 2);
+                    .hasSize(order.promoCode() == null ? 1 : 2);
         }
         assertThat(mall.deadLettersAbout(all)).isZero();
         // The saga can continue.

@@ -37,7 +37,7 @@ class LoggedMessageTest {
                     /* answered= */ null,
                     new Saga.Reservation(reserved(anOrderWithCoupon(), NOON).lines(), NOON, false),
                     /* discount= */ 0,
-                    /* couponMinimum= */ null,
+                    /* promoCodeMinimum= */ null,
                     /* paymentDueAt= */ NOON,
                     Saga.Cancellation.of(CancelReason.PAYMENT_TIMEOUT, null, null, NOON),
                     /* paused= */ false,

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
@@ -224,7 +224,7 @@ class OperatorIT {
     @Test
     void sagas_are_found_by_wine_coupon_and_note() {
         var customer = someone();
-        var coupon = new CouponCode("CODE-" + customer);
+        var coupon = new PromoCode("CODE-" + customer);
         var wine = new ProductId(UUID.randomUUID());
         var order =
                 mall.bringTo(

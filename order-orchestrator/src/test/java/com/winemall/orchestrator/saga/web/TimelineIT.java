@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PaymentMethod;
@@ -103,7 +103,7 @@ class TimelineIT {
     private static final Line STOCK_RELEASED =
             told("CHECK_STOCK", "ENDED", "The wine is no longer reserved for you.");
     private static final Line COUPON_RETURNED =
-            told("APPLY_COUPON", "ENDED", "You can use your coupon again.");
+            told("APPLY_COUPON", "ENDED", "You can use your promo code again.");
 
     private static final TimelineTexts ENGLISH =
             new TimelineTexts(
@@ -192,7 +192,7 @@ class TimelineIT {
                 .containsExactly(
                         PLACED,
                         told("CHECK_STOCK", "DONE", "2 bottles are reserved for you."),
-                        told("APPLY_COUPON", "DONE", "Your coupon saves you 5,000 won."),
+                        told("APPLY_COUPON", "DONE", "Your promo code saves you 5,000 won."),
                         PAYMENT_REQUESTED,
                         AUTHORIZED,
                         COMMITTED,
@@ -510,14 +510,14 @@ class TimelineIT {
 
     @ParameterizedTest
     @CsvSource({
-        "UNKNOWN, This coupon does not exist.",
-        "NOT_YOURS, This coupon belongs to another customer.",
-        "USED, This coupon has already been used.",
-        "EXPIRED, This coupon has expired.",
-        "NOT_YET_VALID, This coupon is not valid yet.",
-        "BELOW_MINIMUM, The order is below the minimum amount for this coupon."
+        "UNKNOWN, This promo code does not exist.",
+        "NOT_YOURS, This promo code belongs to another customer.",
+        "USED, This promo code has already been used.",
+        "EXPIRED, This promo code has expired.",
+        "NOT_YET_VALID, This promo code is not valid yet.",
+        "BELOW_MINIMUM, The order is below the minimum amount for this promo code."
     })
-    void a_refused_coupon(CouponProblem problem, String why) {
+    void a_refused_coupon(PromoCodeProblem problem, String why) {
         var order = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
         mall.reply(couponRejected(order, problem));
         mall.awaitCommand(order, ReleaseStock.class);
@@ -528,12 +528,12 @@ class TimelineIT {
                 .endsWith(
                         ended(
                                 "APPLY_COUPON",
-                                "COUPON_REJECTED",
+                                "PROMO_CODE_REJECTED",
                                 why + " Your reservation will be released."),
                         STOCK_RELEASED,
                         over(
-                                "COUPON_REJECTED",
-                                "Your order has been cancelled. Order again without it, or with another coupon."));
+                                "PROMO_CODE_REJECTED",
+                                "Your order has been cancelled. Order again without it, or with another promo code."));
     }
 
     @Test

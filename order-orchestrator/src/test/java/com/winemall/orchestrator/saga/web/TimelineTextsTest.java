@@ -3,7 +3,7 @@ package com.winemall.orchestrator.saga.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Language;
 import com.winemall.settings.ShopCurrency;
 import java.time.Instant;
@@ -55,7 +55,7 @@ class TimelineTextsTest {
                 "CANCELLATION_REQUESTED",
                 "ORDER_PARTIALLY_CANCELLED",
                 "STOCK_REJECTED",
-                "COUPON_REJECTED"
+                "PROMO_CODE_REJECTED"
             })
     void every_code_has_a_sentence(TimelineCode code) {
         assertThat(english.sentence(code.name(), 1, 1, 1)).isNotBlank().doesNotContain("{");
@@ -72,7 +72,7 @@ class TimelineTextsTest {
 
     @ParameterizedTest
     @EnumSource
-    void every_coupon_problem_has_a_sentence(CouponProblem problem) {
+    void every_coupon_problem_has_a_sentence(PromoCodeProblem problem) {
         assertThat(english.sentence("coupon." + problem)).endsWith(".");
         assertThat(korean.sentence("coupon." + problem)).endsWith(".");
     }

@@ -44,7 +44,7 @@ class OrderAudit {
                        case when is_reopened and status = 'NOTPAYED' then 'PAYING' else status end as status,
                        (select coalesce(sum((line ->> 'quantity')::integer), 0)
                         from jsonb_array_elements(lines) as line) as units,
-                       coupon_code is not null and exists (
+                       promo_code is not null and exists (
                            select from jsonb_array_elements(lines) as line
                            where (line ->> 'discount')::bigint > coalesce((line ->> 'goodwill')::bigint, 0))
                            as uses_coupon

@@ -21,7 +21,7 @@ record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId af
     static final int BATCH = 1_000;
 
     private static final String HEADER =
-            "id,placedAt,status,reason,customerId,wines,bottles,subtotal,discount,total,couponCode,"
+            "id,placedAt,status,reason,customerId,wines,bottles,subtotal,discount,total,promoCode,"
                     + "fulfilment,storeId,recipient,phone,postalCode,address,country,carrier,"
                     + "trackingNumber,updatedAt,deliveryCost,hold,note,packedAt,trackingNumbers,refunded,boxId,town,"
                     + "offlinePayment,received";
@@ -68,7 +68,7 @@ record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId af
                 order.bill().subtotal(),
                 order.bill().discount(),
                 order.total(),
-                order.checkout().couponCode(),
+                order.checkout().promoCode(),
                 wanted == null ? null : wanted.type(),
                 wanted == null ? null : wanted.storeId(),
                 address == null ? null : address.recipient(),

@@ -174,7 +174,7 @@ record OrderSheets(OrderFile selection, OrderRepository orders, StaffWorkbook fi
                 order.reason() == null ? null : words.of(order.reason()),
                 file.money(order.bill().subtotal()),
                 file.money(order.bill().discount()),
-                order.checkout().couponCode(),
+                order.checkout().promoCode(),
                 file.money(order.bill().deliveryCost()),
                 file.money(order.total() - vat),
                 file.money(vat),

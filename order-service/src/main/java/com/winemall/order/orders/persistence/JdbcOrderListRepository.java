@@ -105,7 +105,7 @@ class JdbcOrderListRepository implements OrderListRepository {
         return """
         id = any(array(
             select id
-            from (select id, number, customer_id, sale_id, lines, coupon_code, parcels
+            from (select id, number, customer_id, sale_id, lines, promo_code, parcels
                   from customer_order where %1$s %2$s limit %3$s) as next
             where %4$s %2$s limit :offset + :size))
         """

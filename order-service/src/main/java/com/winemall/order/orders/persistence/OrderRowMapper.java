@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
@@ -55,7 +55,7 @@ final class OrderRowMapper {
                             column("customer_id", "uuid", Order::customerId),
                             column("status", "text", Order::status),
                             column("lines", "jsonb", it -> json(it.lines())),
-                            column("coupon_code", "text", it -> it.checkout().couponCode()),
+                            column("promo_code", "text", it -> it.checkout().promoCode()),
                             column("minimum_bottles", "integer", Order::minimumBottles),
                             column("when_out_of_stock", "text", Order::whenOutOfStock),
                             column(
@@ -209,7 +209,7 @@ final class OrderRowMapper {
                         row.getLong("delivery_cost"));
         var checkout =
                 new Checkout(
-                        convert(row.getString("coupon_code"), CouponCode::new),
+                        convert(row.getString("promo_code"), PromoCode::new),
                         row.getString("terms_version"),
                         row.getObject("confirmed_age", Integer.class),
                         row.getString("traceparent"),

@@ -42,7 +42,7 @@ final class OrderSearchSql {
 
     private static final String FOUND =
             "select id, number, status, placed_at, refunded from customer_order";
-    private static final String KEYS = "order_search_keys(id, coupon_code, lines, parcels)";
+    private static final String KEYS = "order_search_keys(id, promo_code, lines, parcels)";
 
     private static final String HAS_OWN_ID =
             "id = :text::uuid or customer_id = :text::uuid or sale_id = :text::uuid";
@@ -55,7 +55,7 @@ final class OrderSearchSql {
     private static final String HAS_NUMBER =
             """
             (right(id::text, 8) = any(:numbers::text[])
-             or lower(coupon_code) = :text
+             or lower(promo_code) = :text
              or parcels is not null
                 and exists (select
                             from (select lower(parcel ->> 'trackingNumber') as printed

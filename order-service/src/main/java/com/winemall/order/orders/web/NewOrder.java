@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A request to place an order.
 ///
 /// @param lines the line items
-/// @param couponCode the code of one of the customer's coupons, or a discount code
+/// @param promoCode the code of one of the customer's coupons, or a discount code
 /// @param whenOutOfStock what to do if stock is insufficient: `CANCEL` (the default), or `BACKORDER`
 ///   to place a backorder
 /// @param fulfilment the pick-up or delivery choice
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param confirmedAge the minimum age that the customer confirmed, in years
 record NewOrder(
         @NotNull @Size(min = 1, max = Order.LINES_MAX) List<@NotNull @Valid Line> lines,
-        @Nullable @Size(min = 1, max = 64) String couponCode,
+        @Nullable @Size(min = 1, max = 64) String promoCode,
         @Nullable WhenOutOfStock whenOutOfStock,
         @Nullable @Valid NewFulfilment fulfilment,
         @Nullable @Size(min = 1, max = 40) String termsVersion,

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.web;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -62,7 +62,7 @@ class NewOrderService {
     Order of(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
         // The customer of an order by staff accepts the terms when paying.
         var terms = placedBy == null ? termsVersions.resolve(body.termsVersion()) : null;
-        var coupon = body.couponCode() == null ? null : new CouponCode(body.couponCode());
+        var coupon = body.promoCode() == null ? null : new PromoCode(body.promoCode());
         var current = settings.get();
         var wanted = body.fulfilment();
         return Order.placed(
@@ -92,7 +92,7 @@ class NewOrderService {
             Order order,
             ResponseEntity<OrderView> accepted) {
         dataLossGate.requireSelling();
-        if (body.couponCode() != null) {
+        if (body.promoCode() != null) {
             dataLossGate.requireCoupons();
         }
         var key = idempotency.keyOf(caller, request);

@@ -2,7 +2,7 @@ package com.winemall.order.orders.web;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// @param reason why the order ended without being fulfilled
 /// @param lines the current line items. An ended order keeps its last items
 /// @param bought all items that were paid for; present once any of them is cancelled or refunded
-/// @param couponCode the order's coupon code
+/// @param promoCode the order's promo code
 /// @param subtotal the item total before discount and delivery, in minor units of the shop's
 ///   currency
 /// @param discount the coupon discount, in minor units of the shop's currency
@@ -73,7 +73,7 @@ import org.jspecify.annotations.Nullable;
 /// @param boxId the ID of the first order in the box, if orders ship together
 /// @param contentsChangedAt when items were removed from the paid order, which must then be
 ///   repacked
-/// @param couponLapsed true if the order has fallen below its coupon's minimum; otherwise absent
+/// @param promoCodeLapsed true if the order has fallen below its coupon's minimum; otherwise absent
 /// @param replaces the original order's ID, if this is a free replacement
 /// @param refunded true if the order was fully refunded after shipment or pick-up; otherwise absent
 /// @param cancellationMessage the cancellation message from staff to the customer
@@ -87,7 +87,7 @@ public record OrderView(
         @Nullable CancelReason reason,
         List<LineView> lines,
         @Nullable List<BoughtLine> bought,
-        @Nullable CouponCode couponCode,
+        @Nullable PromoCode promoCode,
         long subtotal,
         long discount,
         long deliveryCost,
@@ -112,7 +112,7 @@ public record OrderView(
         @Nullable Instant packedAt,
         @Nullable OrderId boxId,
         @Nullable Instant contentsChangedAt,
-        @Nullable Boolean couponLapsed,
+        @Nullable Boolean promoCodeLapsed,
         @Nullable OrderId replaces,
         @Nullable Boolean refunded,
         @Nullable String cancellationMessage,
@@ -146,7 +146,7 @@ public record OrderView(
                 order.reason(),
                 order.linesLeft().stream().map(LineView::of).toList(),
                 order.billing().basis().hasRefundedUnits() ? BoughtLine.allOf(order) : null,
-                order.checkout().couponCode(),
+                order.checkout().promoCode(),
                 order.bill().subtotal(),
                 order.bill().discount(),
                 order.bill().deliveryCost(),
@@ -171,7 +171,7 @@ public record OrderView(
                 order.handover().packedAt(),
                 order.handover().boxId(),
                 order.status().isInShop() ? order.handover().contentsChangedAt() : null,
-                order.billing().basis().couponLapsed() ? true : null,
+                order.billing().basis().promoCodeLapsed() ? true : null,
                 order.replaces(),
                 order.isRefunded() ? true : null,
                 byStaff == null ? null : byStaff.message(),

@@ -130,7 +130,7 @@ class ReinstatementController {
 
     private void requireOrdering(Order lapsed) {
         dataLossGate.requireSelling();
-        if (lapsed.checkout().couponCode() != null) {
+        if (lapsed.checkout().promoCode() != null) {
             dataLossGate.requireCoupons();
         }
         var customer = lapsed.customerId();

@@ -169,7 +169,7 @@ class WithdrawalIT {
         assertThat(shop.saga.await(order, OrderRefunded.class))
                 .extracting(OrderRefunded::amount, OrderRefunded::repriced)
                 .containsExactly(70_000L, null);
-        assertThat(shop.saga.await(order, OrderReduced.class).couponLapsed()).isFalse();
+        assertThat(shop.saga.await(order, OrderReduced.class).promoCodeLapsed()).isFalse();
         assertThat(shop.get(order).number("/bought/0/quantity")).isEqualTo(3);
         assertThat(shop.get(order).number("/bought/0/refunded")).isEqualTo(1);
         assertThat(shop.brokenChecks()).isEmpty();

@@ -159,13 +159,13 @@ public final class StoredOrder {
     /// Returns an order of these lines that can be paid. Its delivery costs 3,000 won, and is free
     /// from 100,000 won.
     ///
-    /// @param couponMinimum null if the coupon has none
+    /// @param promoCodeMinimum null if the coupon has none
     public static StoredOrder anOrderOf(
-            Fulfilment wanted, long discount, Long couponMinimum, PricedLine... lines) {
-        return anOrder(wanted).priced(discount, couponMinimum, lines);
+            Fulfilment wanted, long discount, Long promoCodeMinimum, PricedLine... lines) {
+        return anOrder(wanted).priced(discount, promoCodeMinimum, lines);
     }
 
-    public StoredOrder priced(long discount, Long couponMinimum, PricedLine... lines) {
+    public StoredOrder priced(long discount, Long promoCodeMinimum, PricedLine... lines) {
         long subtotal = Stream.of(lines).mapToLong(it -> it.unitPrice() * it.quantity()).sum();
         long deliveryCost = order.fulfilment().address() != null && subtotal < 100_000 ? 3_000 : 0;
         return after(
@@ -180,7 +180,7 @@ public final class StoredOrder {
                         subtotal - discount + deliveryCost,
                         false,
                         DUE,
-                        couponMinimum,
+                        promoCodeMinimum,
                         null,
                         null));
     }

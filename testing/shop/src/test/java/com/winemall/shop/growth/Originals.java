@@ -37,7 +37,7 @@ record Originals(Wine wine, Order order, String campaign, Sale release, Order sa
                         "110 Sejong-daero");
         var delivery = Map.of("type", "DELIVERY", "address", address);
         var order =
-                customer.order(wine, 3, Map.of("couponCode", coupon, "fulfilment", delivery)).pay();
+                customer.order(wine, 3, Map.of("promoCode", coupon, "fulfilment", delivery)).pay();
         var release = merchant.openSale(wine, 5, Map.of());
         var saleOrder = customer.orderOf(customer.enter(release)).pay();
         deliverAndRefund(merchant, order, wine);

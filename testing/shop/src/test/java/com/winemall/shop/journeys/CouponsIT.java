@@ -26,7 +26,7 @@ class CouponsIT extends Journey {
         var second = shopper.order(wine, 1, coupon);
 
         assertThat(charged()).isEqualTo(PRICE - DISCOUNT);
-        second.awaitReason("COUPON_REJECTED");
+        second.awaitReason("PROMO_CODE_REJECTED");
         merchant.awaitStock(wine, available(2));
     }
 
@@ -38,7 +38,7 @@ class CouponsIT extends Journey {
 
         var order = shopper.order(wine, 1, coupon);
 
-        order.awaitStatus("CANCELLED").awaitReason("COUPON_REJECTED");
+        order.awaitStatus("CANCELLED").awaitReason("PROMO_CODE_REJECTED");
         assertThat(merchant.stockOf(wine)).isEqualTo(available(1));
         shopper.awaitMails("ORDER_CANCELED");
     }
@@ -61,11 +61,11 @@ class CouponsIT extends Journey {
     @Test
     void an_expired_order_gives_the_last_use_of_a_discount_code_to_another_customer() {
         var wine = merchant.addWine(2);
-        var code = Map.of("couponCode", merchant.addDiscountCode(DISCOUNT, Map.of("usesMax", 1)));
+        var code = Map.of("promoCode", merchant.addDiscountCode(DISCOUNT, Map.of("usesMax", 1)));
         var first = shop.newShopper();
         var second = shop.newShopper();
         var unpaid = first.order(wine, 1, code).awaitStatus("NOTPAYED");
-        second.order(wine, 1, code).awaitReason("COUPON_REJECTED");
+        second.order(wine, 1, code).awaitReason("PROMO_CODE_REJECTED");
 
         shop.advanceClockTo(unpaid.paymentDueAt());
         first.awaitMails("ORDER_TIMED_OUT");
@@ -83,7 +83,7 @@ class CouponsIT extends Journey {
 
         shop.advanceClockTo(end);
 
-        shopper.order(wine, 1, coupon).awaitReason("COUPON_REJECTED");
+        shopper.order(wine, 1, coupon).awaitReason("PROMO_CODE_REJECTED");
         merchant.awaitStock(wine, available(1));
     }
 
@@ -111,6 +111,6 @@ class CouponsIT extends Journey {
     /// Claims a coupon of a new campaign, and returns it as a field of an order.
     private Map<String, String> couponOf(Shopper shopper, Map<String, ?> terms) {
         var claim = shopper.claim(merchant.startCampaign(1, DISCOUNT, terms)).expect(201);
-        return Map.of("couponCode", claim.body().get("couponCode").asString());
+        return Map.of("promoCode", claim.body().get("couponCode").asString());
     }
 }

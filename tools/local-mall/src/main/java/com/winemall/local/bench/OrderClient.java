@@ -56,7 +56,7 @@ final class OrderClient implements AutoCloseable {
                 "{\"lines\":[{\"productId\":\""
                         + product
                         + "\",\"quantity\":1}]"
-                        + (coupon == null ? "" : ",\"couponCode\":\"" + coupon + "\"")
+                        + (coupon == null ? "" : ",\"promoCode\":\"" + coupon + "\"")
                         + "}";
         var answer = send(post(orders, customer, body).header("Prefer", "wait=30").build());
         if (answer.status() != ACCEPTED || !answer.is("NOTPAYED") || !answer.isOrder()) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The body of `POST /api/orders` for one wine.
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record OrderRequest(List<Line> lines, @Nullable String couponCode) {
+public record OrderRequest(List<Line> lines, @Nullable String promoCode) {
 
     public static OrderRequest of(String wine, int quantity) {
         return new OrderRequest(List.of(new Line(wine, quantity)), null);

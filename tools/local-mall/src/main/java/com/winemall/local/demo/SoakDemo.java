@@ -169,7 +169,7 @@ public final class SoakDemo extends Demo {
         if (visit.number() % 4 == 1) {
             var claims = "/api/coupon-campaigns/" + visit.campaign() + "/claims";
             var claim = postOnce(claims, visit, Map.of()).expect(201);
-            order.put("couponCode", claim.body().get("couponCode").asString());
+            order.put("promoCode", claim.body().get("couponCode").asString());
         }
         return postOnce("/api/orders", visit, order).expect(202).body().get("id").asString();
     }

@@ -3,7 +3,7 @@ package com.winemall.starter.database.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.ProductId;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
@@ -46,7 +46,7 @@ class RecordMapperIT {
     void columns_are_converted_to_the_components_of_the_same_name() {
         record Row(
                 ProductId productId,
-                CouponCode code,
+                PromoCode code,
                 Instant soldAt,
                 LocalDate due,
                 Colour colour,
@@ -64,7 +64,7 @@ class RecordMapperIT {
                 .isEqualTo(
                         new Row(
                                 WINE,
-                                new CouponCode("SPRING"),
+                                new PromoCode("SPRING"),
                                 Instant.EPOCH.plusNanos(1000),
                                 LocalDate.of(2030, 1, 2),
                                 Colour.RED,

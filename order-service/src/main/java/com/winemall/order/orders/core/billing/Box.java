@@ -63,7 +63,7 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
 
     private static BoxMember billed(BoxMember member, long delivery) {
         return member.with(member.wines().withDeliveryCost(delivery))
-                .with(member.basis().withCouponLapsed(member.hasCouponLapsed()));
+                .with(member.basis().withPromoCodeLapsed(member.hasPromoCodeLapsed()));
     }
 
     /// Returns what the paid orders owe for their delivery together.

@@ -60,7 +60,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
         return bill.lines().stream()
                 .map(this::keptOf)
                 .reduce(UnitTotals.NONE, UnitTotals::plus)
-                .withCouponFrom(basis.couponMinimum());
+                .withCouponFrom(basis.promoCodeMinimum());
     }
 
     private UnitTotals keptOf(LineItem item) {
@@ -71,7 +71,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     /// Returns what the customer would have after giving up fewer of the paid units.
     List<UnitTotals> alternatives() {
         return UnitTotals.combinations(bill.lines().stream().map(this::alternativesOf)).stream()
-                .map(it -> it.withCouponFrom(basis.couponMinimum()))
+                .map(it -> it.withCouponFrom(basis.promoCodeMinimum()))
                 .toList();
     }
 
@@ -85,16 +85,16 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
     /// Keeping fewer units never costs more than keeping more of them would.
     private long lowestPrice() {
         var kept = kept();
-        return kept.counted() >= basis.couponMinimum() || kept.price() == 0
+        return kept.counted() >= basis.promoCodeMinimum() || kept.price() == 0
                 ? kept.price()
                 : alternatives().stream().mapToLong(UnitTotals::price).min().orElseThrow();
     }
 
-    boolean hasCouponLapsed() {
+    boolean hasPromoCodeLapsed() {
         var kept = kept();
-        return basis.couponLapsed()
+        return basis.promoCodeLapsed()
                 || (kept.bottles() > 0
-                        && kept.counted() < basis.couponMinimum()
+                        && kept.counted() < basis.promoCodeMinimum()
                         && price() == kept.price());
     }
 
@@ -107,7 +107,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
                         withCoupon.lines(),
                         price - withCoupon.total(),
                         it -> keptOf(it).priceWithoutCoupon() - it.price());
-        if (hasCouponLapsed()) {
+        if (hasPromoCodeLapsed()) {
             lines = lines.stream().map(LineItem::withDiscountAsGoodwill).toList();
         }
         return Bill.of(DiscountShares.addGoodwill(lines, Math.min(basis.goodwill(), price)), 0);

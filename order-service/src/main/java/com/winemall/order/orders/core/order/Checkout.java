@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core.order;
 
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import org.jspecify.annotations.Nullable;
 
 /// The checkout data submitted with an order.
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param traceparent the W3C trace context of the request, if it was sampled
 /// @param placedBy the staff member who placed the order for the customer, if any
 public record Checkout(
-        @Nullable CouponCode couponCode,
+        @Nullable PromoCode promoCode,
         @Nullable String termsVersion,
         @Nullable Integer confirmedAge,
         @Nullable String traceparent,
@@ -23,10 +23,10 @@ public record Checkout(
     }
 
     Checkout withTerms(String version) {
-        return new Checkout(couponCode, version, confirmedAge, traceparent, placedBy);
+        return new Checkout(promoCode, version, confirmedAge, traceparent, placedBy);
     }
 
     Checkout withConfirmedAge(int age) {
-        return new Checkout(couponCode, termsVersion, age, traceparent, placedBy);
+        return new Checkout(promoCode, termsVersion, age, traceparent, placedBy);
     }
 }

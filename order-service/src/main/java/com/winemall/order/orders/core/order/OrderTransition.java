@@ -78,7 +78,7 @@ enum OrderTransition {
         return switch (reason) {
             case STOCK_OUT -> SAGA_SOLD_OUT;
             case PAYMENT_TIMEOUT -> SAGA_TIMED_OUT;
-            case COUPON_REJECTED,
+            case PROMO_CODE_REJECTED,
                     PRODUCT_NOT_FOUND,
                     CUSTOMER_REQUEST,
                     OPERATOR,

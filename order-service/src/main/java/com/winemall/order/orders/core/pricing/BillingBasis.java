@@ -7,16 +7,16 @@ import java.util.List;
 /// The inputs from which `Box` computes what an order owes. They are sums, so they are independent
 /// of event order. Amounts are in minor units.
 ///
-/// @param couponMinimum the coupon's minimum subtotal; 0 if there is none
-/// @param couponLapsed whether the coupon was returned, because the order lost all of its discount
+/// @param promoCodeMinimum the coupon's minimum subtotal; 0 if there is none
+/// @param promoCodeLapsed whether the coupon was returned, because the order lost all of its discount
 /// @param sent whether the order's delivery rate applies
 /// @param lines the inputs per line, in bill order. They are stored only once the bill changes
 /// @param goodwill the goodwill refunds for the whole order
 /// @param deliveryGoodwill the goodwill refunds for delivery
 /// @param deducted the amount that staff withheld from refunds
 public record BillingBasis(
-        long couponMinimum,
-        boolean couponLapsed,
+        long promoCodeMinimum,
+        boolean promoCodeLapsed,
         boolean sent,
         List<Line> lines,
         long goodwill,
@@ -30,8 +30,8 @@ public record BillingBasis(
     }
 
     /// Returns what has to be stored beside a bill that the saga has just priced.
-    public static BillingBasis of(long couponMinimum, boolean isSentForFree) {
-        return new BillingBasis(couponMinimum, false, isSentForFree, List.of(), 0, 0, 0);
+    public static BillingBasis of(long promoCodeMinimum, boolean isSentForFree) {
+        return new BillingBasis(promoCodeMinimum, false, isSentForFree, List.of(), 0, 0, 0);
     }
 
     /// Fills in the lines from the bill if they are not stored yet. That is the case until the bill
@@ -74,18 +74,18 @@ public record BillingBasis(
 
     public BillingBasis withSent(boolean isSent) {
         return new BillingBasis(
-                couponMinimum, couponLapsed, isSent, lines, goodwill, deliveryGoodwill, deducted);
+                promoCodeMinimum, promoCodeLapsed, isSent, lines, goodwill, deliveryGoodwill, deducted);
     }
 
-    public BillingBasis withCouponLapsed(boolean hasLapsed) {
+    public BillingBasis withPromoCodeLapsed(boolean hasLapsed) {
         return new BillingBasis(
-                couponMinimum, hasLapsed, sent, lines, goodwill, deliveryGoodwill, deducted);
+                promoCodeMinimum, hasLapsed, sent, lines, goodwill, deliveryGoodwill, deducted);
     }
 
     private BillingBasis plus(long forOrder, long forDelivery, long deduction) {
         return new BillingBasis(
-                couponMinimum,
-                couponLapsed,
+                promoCodeMinimum,
+                promoCodeLapsed,
                 sent,
                 lines,
                 goodwill + forOrder,
@@ -95,7 +95,7 @@ public record BillingBasis(
 
     private BillingBasis with(List<Line> next) {
         return new BillingBasis(
-                couponMinimum, couponLapsed, sent, next, goodwill, deliveryGoodwill, deducted);
+                promoCodeMinimum, promoCodeLapsed, sent, next, goodwill, deliveryGoodwill, deducted);
     }
 
     public boolean keepsNothing() {

@@ -48,7 +48,7 @@ final class OrderEvents {
                 1,
                 order.customerId(),
                 order.lines().stream().map(line -> line(order, line, isFree)).toList(),
-                order.checkout().couponCode(),
+                order.checkout().promoCode(),
                 order.whenOutOfStock(),
                 order.saleId(),
                 order.origin().isUnattended() ? unattendedPaymentWindow : times.paymentWindow(),
@@ -166,7 +166,7 @@ final class OrderEvents {
                 order.total(),
                 order.updatedAt(),
                 ifPositive(adjustment.repriced()),
-                order.billing().basis().couponLapsed());
+                order.billing().basis().promoCodeLapsed());
     }
 
     /// @param adjustment the adjustment being refunded; null for an ended order's final refund

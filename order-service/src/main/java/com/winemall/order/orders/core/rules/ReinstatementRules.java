@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -139,12 +139,12 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
     }
 
     /// Returns null if the coupon gave no discount, or has just been refused.
-    private @Nullable CouponCode coupon() {
+    private @Nullable PromoCode coupon() {
         boolean counts =
                 order.wasRefused()
-                        ? order.reason() != CancelReason.COUPON_REJECTED
+                        ? order.reason() != CancelReason.PROMO_CODE_REJECTED
                         : order.bill().discount() > 0;
-        return counts ? order.checkout().couponCode() : null;
+        return counts ? order.checkout().promoCode() : null;
     }
 
     public sealed interface Outcome {

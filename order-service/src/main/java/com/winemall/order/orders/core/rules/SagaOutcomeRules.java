@@ -63,7 +63,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
         order.billing()
                 .setBasis(
                         BillingBasis.of(
-                                Objects.requireNonNullElse(completed.couponMinimum(), 0L),
+                                Objects.requireNonNullElse(completed.promoCodeMinimum(), 0L),
                                 isSentForFree(bill)));
         order.price(bill);
         // A pending cancellation keeps its retry time. If every outcome postponed it, the request

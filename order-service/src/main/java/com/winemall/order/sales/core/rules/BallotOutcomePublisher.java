@@ -173,7 +173,7 @@ final class BallotOutcomePublisher {
                             ? By.CUSTOMER.cancelled(units, null)
                             : By.SHOP.cancelled(units, BallotOutcome.ACCOUNT_DELETED);
             case STOCK_OUT,
-                    COUPON_REJECTED,
+                    PROMO_CODE_REJECTED,
                     PRODUCT_NOT_FOUND,
                     INELIGIBLE,
                     OVERDUE,

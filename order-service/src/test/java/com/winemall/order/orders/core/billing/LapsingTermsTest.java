@@ -35,7 +35,7 @@ class LapsingTermsTest {
         it.cancel(BY_CUSTOMER, BAROLO, 1);
 
         assertThat(it.event(OrderReduced.class))
-                .extracting(OrderReduced::total, OrderReduced::repriced, OrderReduced::couponLapsed)
+                .extracting(OrderReduced::total, OrderReduced::repriced, OrderReduced::promoCodeLapsed)
                 .containsExactly(33_000L, 12_000L, true);
         assertThat(it.paying().payment.amount()).isEqualTo(33_000);
     }
@@ -45,7 +45,7 @@ class LapsingTermsTest {
         it.cancel(BY_CUSTOMER, ALMAVIVA, 1);
 
         assertThat(it.event(OrderReduced.class))
-                .extracting(OrderReduced::total, OrderReduced::repriced, OrderReduced::couponLapsed)
+                .extracting(OrderReduced::total, OrderReduced::repriced, OrderReduced::promoCodeLapsed)
                 .containsExactly(210_000L, null, false);
     }
 
@@ -116,7 +116,7 @@ class LapsingTermsTest {
 
         assertThat(barely.refunds).isEmpty();
         assertThat(barely.event(OrderReduced.class))
-                .extracting(OrderReduced::total, OrderReduced::couponLapsed)
+                .extracting(OrderReduced::total, OrderReduced::promoCodeLapsed)
                 .containsExactly(217_000L, false);
     }
 

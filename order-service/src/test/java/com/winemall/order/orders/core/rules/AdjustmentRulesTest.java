@@ -306,26 +306,26 @@ class AdjustmentRulesTest {
     @Test
     void a_quote_keeps_the_discount_only_for_the_shops_fault_after_the_delivery() {
         var fault = Stream.of(WithdrawalReason.values()).filter(WithdrawalReason::isShopsFault).toList();
-        var delivered = withCouponMinimum().delivered();
+        var delivered = withPromoCodeMinimum().delivered();
 
         assertThat(quote(delivered, WithdrawalReason.CHANGED_MIND).orElseThrow().discountLost())
                 .isEqualTo(750);
         for (var reason : fault) {
             assertThat(quote(delivered, reason).orElseThrow().discountLost()).isZero();
-            assertThat(quote(withCouponMinimum().paid(), reason).orElseThrow().discountLost())
+            assertThat(quote(withPromoCodeMinimum().paid(), reason).orElseThrow().discountLost())
                     .isEqualTo(750);
         }
     }
 
     @Test
     void a_bottle_whose_return_is_announced_gets_no_second_quote() {
-        var delivered = withCouponMinimum().delivered();
+        var delivered = withPromoCodeMinimum().delivered();
         delivered.announce(BAROLO, 1);
 
         assertThat(quote(delivered, WithdrawalReason.CHANGED_MIND)).isEmpty();
     }
 
-    private static StoredOrder withCouponMinimum() {
+    private static StoredOrder withPromoCodeMinimum() {
         return StoredOrder.anOrderOf(
                 StoredOrder.TO_ADDRESS,
                 1_000,

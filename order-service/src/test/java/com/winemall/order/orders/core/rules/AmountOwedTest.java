@@ -99,13 +99,13 @@ class AmountOwedTest {
         "CHANGED_MIND, 10000, 60000, true"
     })
     void only_a_change_of_mind_costs_the_remaining_bottles_their_coupon(
-            WithdrawalReason reason, long refund, Long withheld, boolean couponLapses) {
+            WithdrawalReason reason, long refund, Long withheld, boolean promoCodeLapses) {
         var it = threeBottlesWithThirtyPercentOff();
         it.then(locked -> locked.withdrawals().request(ALMAVIVA, 1, reason));
 
         it.receive(it.withdrawals.keySet().iterator().next(), null, 0, false);
 
-        assertThat(it.event(OrderReduced.class).couponLapsed()).isEqualTo(couponLapses);
+        assertThat(it.event(OrderReduced.class).promoCodeLapsed()).isEqualTo(promoCodeLapses);
         assertThat(mailOf(it))
                 .extracting(OrderRefunded::amount, OrderRefunded::repriced)
                 .containsExactly(refund, withheld);
@@ -119,7 +119,7 @@ class AmountOwedTest {
         it.then(locked ->
                 locked.adjustments().refund(new AdjustOrder(ONE, 70_000L, "leaks", null, false)));
 
-        assertThat(it.event(OrderReduced.class).couponLapsed()).isFalse();
+        assertThat(it.event(OrderReduced.class).promoCodeLapsed()).isFalse();
         assertThat(mailOf(it))
                 .extracting(
                         OrderRefunded::amount, OrderRefunded::repriced, OrderRefunded::deduction)

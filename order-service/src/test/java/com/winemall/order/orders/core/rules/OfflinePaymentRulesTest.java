@@ -13,7 +13,7 @@ import static com.winemall.order.orders.core.order.OrderStatus.PREPARING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent;
@@ -82,7 +82,7 @@ import org.junit.jupiter.api.Test;
 class OfflinePaymentRulesTest {
 
     private static final String CODE = "123456";
-    private static final CouponCode COUPON = new CouponCode("WELCOME");
+    private static final PromoCode COUPON = new PromoCode("WELCOME");
     private static final Order.Staff MINA = new Order.Staff(CUSTOMER, "Mina");
 
     /// What is left of the total after a refund of 9,000 won.
@@ -631,7 +631,7 @@ class OfflinePaymentRulesTest {
         var dearer = new StoredOrder(successor).after(StoredOrder.completed(2, 0, 0));
         var refused =
                 new StoredOrder(successor)
-                        .after(StoredOrder.canceled(2, CancelReason.COUPON_REJECTED));
+                        .after(StoredOrder.canceled(2, CancelReason.PROMO_CODE_REJECTED));
 
         assertThat(((PaymentMethodChosen) dearer.batch.events().getLast()).amount())
                 .isEqualTo(1_000);
@@ -657,17 +657,17 @@ class OfflinePaymentRulesTest {
 
     @Test
     void the_new_order_redeems_the_coupon_only_if_it_gave_a_discount() {
-        assertThat(reinstatedWithCoupon(1_000).checkout().couponCode()).isEqualTo(COUPON);
-        assertThat(reinstatedWithCoupon(0).checkout().couponCode()).isNull();
+        assertThat(reinstatedWithCoupon(1_000).checkout().promoCode()).isEqualTo(COUPON);
+        assertThat(reinstatedWithCoupon(0).checkout().promoCode()).isNull();
     }
 
     @Test
     void a_further_attempt_leaves_the_coupon_out_only_if_it_was_refused() {
         var second = reinstatedAfterRefusal(reinstatedWithCoupon(1_000), CancelReason.STOCK_OUT);
-        assertThat(second.checkout().couponCode()).isEqualTo(COUPON);
+        assertThat(second.checkout().promoCode()).isEqualTo(COUPON);
 
-        var third = reinstatedAfterRefusal(second, CancelReason.COUPON_REJECTED);
-        assertThat(third.checkout().couponCode()).isNull();
+        var third = reinstatedAfterRefusal(second, CancelReason.PROMO_CODE_REJECTED);
+        assertThat(third.checkout().promoCode()).isNull();
     }
 
     @Test

@@ -6,8 +6,8 @@ import { deadline, money } from "../../common/format";
 import { call, isLoggedIn, Refused, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useDraft } from "../checkoutDraft";
-import type { CouponOrCode } from "../coupons";
-import type { CouponChoice } from "../useCouponChoice";
+import type { Promo } from "../coupons";
+import type { PromoChoice } from "../usePromoChoice";
 
 const text = orderTexts.basket.coupon;
 
@@ -18,7 +18,7 @@ const plain = (code: string) =>
 
 /** A field for a discount code or one of the customer's own coupons. It says at once why a code
  * cannot be used. */
-export function CouponCode({
+export function PromoCode({
   coupon: chosen,
   own,
   usable,
@@ -26,7 +26,7 @@ export function CouponCode({
   quote,
   setQuote,
   reloads,
-}: CouponChoice) {
+}: PromoChoice) {
   const [accepted, setAccepted] = useDraft("discountCode");
   const [typed, setTyped] = useState(accepted ?? "");
   const { isBusy, problem, run } = useAction();
@@ -62,7 +62,7 @@ export function CouponCode({
     : found && !usable.includes(found) && whyUnusable(found);
   return (
     <form
-      class="coupon-code"
+      class="promo-code"
       onSubmit={(event) => apply(fieldsOf<"code">(event).code.trim().toUpperCase())}
     >
       <Field
@@ -99,7 +99,7 @@ function whyRefused({ code, retryAfter = 60 }: Problem, mayBeOwn: boolean): stri
   return reasons[code] ?? text.notChecked;
 }
 
-function whyUnusable({ used, validFrom, validUntil, minimumSubtotal }: CouponOrCode): string {
+function whyUnusable({ used, validFrom, validUntil, minimumSubtotal }: Promo): string {
   if (used) return text.used;
   if (validUntil && Date.parse(validUntil) <= now()) return text.expired;
   if (validFrom && now() < Date.parse(validFrom)) return text.notYet({ from: deadline(validFrom) });

@@ -6,15 +6,15 @@ import { day, money } from "../common/format";
 import { isLoggedIn } from "../common/session";
 import { useLoaded } from "../common/useLoaded";
 import { useDraft } from "./checkoutDraft";
-import { discountOf, type CouponOrCode } from "./coupons";
+import { discountOf, type Promo } from "./coupons";
 
-export type CouponChoice = ReturnType<typeof useCouponChoice>;
+export type PromoChoice = ReturnType<typeof usePromoChoice>;
 
 /** The coupon or discount code for an order of this amount, and the field to choose it. */
-export function useCouponChoice(subtotal: number) {
+export function usePromoChoice(subtotal: number) {
   const text = orderTexts.checkout;
   const coupons = useLoaded(isLoggedIn() ? apiPath("/api/coupons", { size: 100 }) : undefined);
-  const [quote, setQuote] = useState<CouponOrCode>();
+  const [quote, setQuote] = useState<Promo>();
   const [reloads, setReloads] = useState(0);
   const reload = () => {
     setReloads((count) => count + 1);

@@ -3,7 +3,7 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonValue;
 
 /// The code of a user's own coupon, or a discount code that any customer can use.
-public record CouponCode(@JsonValue String value) {
+public record PromoCode(@JsonValue String value) {
 
     @Override
     public String toString() {

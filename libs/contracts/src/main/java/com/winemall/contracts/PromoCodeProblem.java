@@ -1,7 +1,7 @@
 package com.winemall.contracts;
 
-/// Why a coupon was rejected.
-public enum CouponProblem {
+/// Why a promo code was rejected.
+public enum PromoCodeProblem {
     UNKNOWN,
     NOT_YOURS,
     USED,
