@@ -40,8 +40,8 @@ channels:
         $ref: "#/components/messages/PaymentTimedOut"
       OrderCancelRequested:
         $ref: "#/components/messages/OrderCancelRequested"
-      OrderReduced:
-        $ref: "#/components/messages/OrderReduced"
+      OrderAdjusted:
+        $ref: "#/components/messages/OrderAdjusted"
       AddressChanged:
         $ref: "#/components/messages/AddressChanged"
       OrderShipped:
@@ -148,8 +148,8 @@ channels:
         $ref: "#/components/messages/OrderBackordered"
       OrderStockCommitted:
         $ref: "#/components/messages/OrderStockCommitted"
-      OrderStockReduced:
-        $ref: "#/components/messages/OrderStockReduced"
+      OrderStockAdjusted:
+        $ref: "#/components/messages/OrderStockAdjusted"
       OrderCanceled:
         $ref: "#/components/messages/OrderCanceled"
     bindings:
@@ -190,14 +190,14 @@ channels:
   product.commands:
     address: product.commands
     summary: Stock commands.
-    description: "Key: orderId (ReserveStock, CommitStock, ReduceStock, ReleaseStock, ReturnStock, ExtendHold), saleId (EarmarkStock, AllotStock, ReduceAllotment, PromiseAllotment, ReturnAllotment). From order-orchestrator, order-service to product-service."
+    description: "Key: orderId (ReserveStock, CommitStock, AdjustHold, ReleaseStock, ReturnStock, ExtendHold), saleId (EarmarkStock, AllotStock, ReduceAllotment, PromiseAllotment, ReturnAllotment). From order-orchestrator, order-service to product-service."
     messages:
       ReserveStock:
         $ref: "#/components/messages/ReserveStock"
       CommitStock:
         $ref: "#/components/messages/CommitStock"
-      ReduceStock:
-        $ref: "#/components/messages/ReduceStock"
+      AdjustHold:
+        $ref: "#/components/messages/AdjustHold"
       ReleaseStock:
         $ref: "#/components/messages/ReleaseStock"
       ReturnStock:
@@ -293,8 +293,8 @@ channels:
         $ref: "#/components/messages/StockBackordered"
       StockCommitted:
         $ref: "#/components/messages/StockCommitted"
-      StockReduced:
-        $ref: "#/components/messages/StockReduced"
+      HoldAdjusted:
+        $ref: "#/components/messages/HoldAdjusted"
       StockLost:
         $ref: "#/components/messages/StockLost"
       StockTaken:
@@ -392,7 +392,7 @@ operations:
     messages:
       - $ref: "#/channels/order.events/messages/OrderPaid"
       - $ref: "#/channels/order.events/messages/OrderCancelRequested"
-      - $ref: "#/channels/order.events/messages/OrderReduced"
+      - $ref: "#/channels/order.events/messages/OrderAdjusted"
   product-service.receive.order.events:
     action: receive
     channel:
@@ -562,7 +562,7 @@ operations:
     messages:
       - $ref: "#/channels/product.commands/messages/ReserveStock"
       - $ref: "#/channels/product.commands/messages/CommitStock"
-      - $ref: "#/channels/product.commands/messages/ReduceStock"
+      - $ref: "#/channels/product.commands/messages/AdjustHold"
       - $ref: "#/channels/product.commands/messages/ReleaseStock"
       - $ref: "#/channels/product.commands/messages/ReturnStock"
   order-service.send.product.commands:
@@ -670,7 +670,7 @@ operations:
       - $ref: "#/channels/orchestrator.replies/messages/StockRejected"
       - $ref: "#/channels/orchestrator.replies/messages/StockBackordered"
       - $ref: "#/channels/orchestrator.replies/messages/StockCommitted"
-      - $ref: "#/channels/orchestrator.replies/messages/StockReduced"
+      - $ref: "#/channels/orchestrator.replies/messages/HoldAdjusted"
       - $ref: "#/channels/orchestrator.replies/messages/StockLost"
       - $ref: "#/channels/orchestrator.replies/messages/StockTaken"
       - $ref: "#/channels/orchestrator.replies/messages/StockReleased"
@@ -1626,18 +1626,18 @@ components:
             version: 3
             reason: CUSTOMER_REQUEST
             requestedAt: "2026-01-02T03:04:05.006007Z"
-    OrderReduced:
-      name: OrderReduced
-      description: "The order was partially cancelled or refunded, and continues with the remaining items. Sent again until the saga has published `OrderStockReduced`."
+    OrderAdjusted:
+      name: OrderAdjusted
+      description: "The order was partially cancelled or refunded, and continues with the remaining items. Sent again until the saga has published `OrderStockAdjusted`."
       headers:
         type: object
         properties:
           ce_type:
-            const: OrderReduced
+            const: OrderAdjusted
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: OrderReduced
+        title: OrderAdjusted
         type: object
         required:
           - orderId
@@ -1646,7 +1646,7 @@ components:
           - removed
           - left
           - total
-          - reducedAt
+          - adjustedAt
           - promoCodeLapsed
         properties:
           orderId:
@@ -1664,13 +1664,13 @@ components:
           left:
             type: array
             items:
-              $ref: "#/components/schemas/ReducedLine"
+              $ref: "#/components/schemas/AdjustedLine"
             description: the remaining quantity of each wine
           total:
             type: integer
             format: int64
             description: "the remaining total, in minor units"
-          reducedAt:
+          adjustedAt:
             type: string
             format: date-time
           repriced:
@@ -1707,7 +1707,7 @@ components:
                 quantity: 0
                 writtenOff: 1
             total: 850000
-            reducedAt: "2026-01-02T03:04:05.006007Z"
+            adjustedAt: "2026-01-02T03:04:05.006007Z"
             promoCodeLapsed: false
         - name: cases
           payload:
@@ -1727,7 +1727,7 @@ components:
                 writtenOff: 0
                 packSize: 6
             total: 1200000
-            reducedAt: "2026-01-02T03:04:05.006007Z"
+            adjustedAt: "2026-01-02T03:04:05.006007Z"
             promoCodeLapsed: false
         - name: repriced
           payload:
@@ -1748,7 +1748,7 @@ components:
                 quantity: 0
                 writtenOff: 1
             total: 850000
-            reducedAt: "2026-01-02T03:04:05.006007Z"
+            adjustedAt: "2026-01-02T03:04:05.006007Z"
             repriced: 45000
             promoCodeLapsed: true
     AddressChanged:
@@ -2566,7 +2566,7 @@ components:
           repriced:
             type: integer
             format: int64
-            description: "the price increase described in `OrderReduced`, which is deducted from the refund"
+            description: "the price increase described in `OrderAdjusted`, which is deducted from the refund"
           deduction:
             type: integer
             format: int64
@@ -4192,18 +4192,18 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             version: 5
             customerId: "0199a0b0-0000-7000-8000-000000000002"
-    OrderStockReduced:
-      name: OrderStockReduced
-      description: The stock of a reduced order is settled.
+    OrderStockAdjusted:
+      name: OrderStockAdjusted
+      description: The stock of an adjusted order is settled.
       headers:
         type: object
         properties:
           ce_type:
-            const: OrderStockReduced
+            const: OrderStockAdjusted
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: OrderStockReduced
+        title: OrderStockAdjusted
         type: object
         required:
           - orderId
@@ -4943,18 +4943,18 @@ components:
                 quantity: 2
               - productId: "0199a0b0-0000-7000-8000-000000000004"
                 quantity: 1
-    ReduceStock:
-      name: ReduceStock
-      description: "The order was reduced: take back the removed units. Has no effect on an order that has ended."
+    AdjustHold:
+      name: AdjustHold
+      description: "The order was adjusted: take back the removed units. Has no effect on an order that has ended."
       headers:
         type: object
         properties:
           ce_type:
-            const: ReduceStock
+            const: AdjustHold
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: ReduceStock
+        title: AdjustHold
         type: object
         required:
           - commandId
@@ -4973,7 +4973,7 @@ components:
           left:
             type: array
             items:
-              $ref: "#/components/schemas/ReducedLine"
+              $ref: "#/components/schemas/AdjustedLine"
             description: the remaining quantity of each wine
       bindings:
         kafka:
@@ -4985,7 +4985,7 @@ components:
       examples:
         - name: full
           payload:
-            commandId: "0199a0b0-0000-7000-8000-000000000001/reduce-stock/6"
+            commandId: "0199a0b0-0000-7000-8000-000000000001/adjust-hold/6"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             orderVersion: 6
             left:
@@ -6364,18 +6364,18 @@ components:
           payload:
             commandId: "0199a0b0-0000-7000-8000-000000000001/commit-stock/forward"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
-    StockReduced:
-      name: StockReduced
-      description: The removed units of a reduced order were taken back.
+    HoldAdjusted:
+      name: HoldAdjusted
+      description: The removed units of an adjusted order were taken back.
       headers:
         type: object
         properties:
           ce_type:
-            const: StockReduced
+            const: HoldAdjusted
       traits:
         - $ref: "#/components/messageTraits/cloudEvent"
       payload:
-        title: StockReduced
+        title: HoldAdjusted
         type: object
         required:
           - commandId
@@ -6400,7 +6400,7 @@ components:
       examples:
         - name: full
           payload:
-            commandId: "0199a0b0-0000-7000-8000-000000000001/reduce-stock/6"
+            commandId: "0199a0b0-0000-7000-8000-000000000001/adjust-hold/6"
             orderId: "0199a0b0-0000-7000-8000-000000000001"
             orderVersion: 6
     StockLost:
@@ -7823,8 +7823,8 @@ components:
           type: boolean
           description: true if the purchase is free of VAT because it is exported; otherwise absent
       description: The VAT included in a purchase total.
-    ReducedLine:
-      title: ReducedLine
+    AdjustedLine:
+      title: AdjustedLine
       type: object
       required:
         - productId

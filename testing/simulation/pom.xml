@@ -108,7 +108,7 @@
                     <class>com.winemall.orchestrator.saga.Decider</class>
                     <class>com.winemall.orchestrator.saga.PlaceOrderSaga</class>
                     <class>com.winemall.orchestrator.saga.SagaDefinition</class>
-                    <class>com.winemall.orchestrator.saga.StockReductions</class>
+                    <class>com.winemall.orchestrator.saga.HoldAdjustments</class>
                     <class>com.winemall.orchestrator.saga.Transition</class>
                     <class>com.winemall.product.stock.Allotment</class>
                     <class>com.winemall.product.stock.Allotments</class>
@@ -144,7 +144,7 @@
                     <test>com.winemall.simulation.*Simulation</test>
                     <test>com.winemall.order.*.core.*Test</test>
                     <test>com.winemall.orchestrator.saga.DeciderTest</test>
-                    <test>com.winemall.orchestrator.saga.StockReductionsTest</test>
+                    <test>com.winemall.orchestrator.saga.HoldAdjustmentsTest</test>
                     <test>com.winemall.product.stock.*Test</test>
                     <test>com.winemall.coupon.redemption.*Test</test>
                   </targetTests>

@@ -211,7 +211,7 @@ create table payment_extension (
 );
 
 -- What an order gave up while it went on: lines, money or both.
-create table order_reduction (
+create table order_adjustment (
     id               uuid        primary key, -- also names the refund at the payment provider
     order_id         uuid        not null references customer_order (id),
     order_version    bigint      not null, -- of the order after it
@@ -226,15 +226,15 @@ create table order_reduction (
     requested_at     timestamptz not null,
     stock_settled_at timestamptz,
     due_at           timestamptz, -- when it is looked after next; null if it is settled
-    constraint order_reduction_amount_is_not_negative check (amount >= 0)
+    constraint order_adjustment_amount_is_not_negative check (amount >= 0)
 );
 
-create index order_reduction_order on order_reduction (order_id, id);
-create index order_reduction_due_at on order_reduction (due_at) where due_at is not null;
+create index order_adjustment_order on order_adjustment (order_id, id);
+create index order_adjustment_due_at on order_adjustment (due_at) where due_at is not null;
 
 -- Captured money on its way back to the customer.
 create table refund (
-    id           uuid        primary key, -- of its reduction, or of the order that has ended
+    id           uuid        primary key, -- of its adjustment, or of the order that has ended
     order_id     uuid        not null references customer_order (id),
     amount       bigint      not null,
     state        text        not null,

@@ -164,7 +164,7 @@ create index marketing_decision_customer_id on marketing_decision (customer_id);
 
 -- Module grade
 
--- Large paid orders, and the fewest bottles that each cancelled or reduced order was known to have, because
+-- Large paid orders, and the fewest bottles that each cancelled or adjusted order was known to have, because
 -- that news may arrive before the payment's.
 create table order_bottles (
     order_id  uuid primary key,

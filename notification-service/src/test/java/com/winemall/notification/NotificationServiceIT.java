@@ -49,7 +49,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.contracts.topic.Topic;
@@ -1475,7 +1475,7 @@ class NotificationServiceIT {
                             Topics.ORDER_EVENTS.name(),
                             new OrderDelivered(order, 9, customer, DUE),
                             Topics.ORDER_OUTCOMES.name(),
-                            new OrderStockReduced(order, 5, customer, 4),
+                            new OrderStockAdjusted(order, 5, customer, 4),
                             Topics.ORDER_NOTICES.name(),
                             new WaitlistClosed(
                                     new SaleId(customer.value()), customer, 1, "Noon", DUE, null),

@@ -35,7 +35,7 @@ final class EarlierTests implements BeforeEachCallback {
                             "step <> 'DONE' and (due_at is null or due_at < " + NEVER + ")"),
                     // The audit reports an adjustment that has had a due time for more than a
                     // minute.
-                    MOVE.formatted("order_reduction", "due_at", "null", "due_at is not null"));
+                    MOVE.formatted("order_adjustment", "due_at", "null", "due_at is not null"));
 
     private static String postpone(String table, String column) {
         return MOVE.formatted(table, column, NEVER, column + " < " + NEVER);

@@ -9,13 +9,13 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -89,8 +89,8 @@ public final class Saga implements AutoCloseable {
         send(new OrderStockCommitted(order, 5, ANY_CUSTOMER));
     }
 
-    public void settleStock(OrderReduced event) {
-        send(new OrderStockReduced(event.orderId(), 6, ANY_CUSTOMER, event.version()));
+    public void settleStock(OrderAdjusted event) {
+        send(new OrderStockAdjusted(event.orderId(), 6, ANY_CUSTOMER, event.version()));
     }
 
     public void cancel(OrderId order, CancelReason reason) {

@@ -33,7 +33,7 @@ class TableOwnersTest {
                             "payment",
                             "money_entry",
                             "payment_extension",
-                            "order_reduction",
+                            "order_adjustment",
                             "refund",
                             "dispute",
                             "returned_money",

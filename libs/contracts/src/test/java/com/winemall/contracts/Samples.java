@@ -16,7 +16,7 @@ import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
@@ -47,7 +47,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
@@ -62,7 +62,7 @@ import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.product.RequestReplenishment;
 import com.winemall.contracts.product.StockCommand.CommitStock;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
@@ -83,7 +83,7 @@ import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
-import com.winemall.contracts.reply.StockReply.StockReduced;
+import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -131,7 +131,7 @@ final class Samples {
     static final CommandId UNDO_APPLY_COUPON = command("apply-coupon/compensate");
     static final CommandId COMMIT_STOCK = command("commit-stock/forward");
     static final CommandId UNDO_COMMIT_STOCK = command("commit-stock/compensate");
-    static final CommandId REDUCE_STOCK = command("reduce-stock/6");
+    static final CommandId ADJUST_HOLD = command("adjust-hold/6");
     static final CommandId ALLOTMENT = new CommandId(SALE + "/allotment");
     static final CommandId EARMARK = new CommandId(SALE + "/earmark/1");
     static final CommandId EXTENSION = new CommandId(ORDER + "/extension/1");
@@ -142,8 +142,8 @@ final class Samples {
 
     private static final List<OrderLine> LINES =
             List.of(new OrderLine(MARGAUX, 2), new OrderLine(CHABLIS, 1));
-    private static final List<ReducedLine> LEFT =
-            List.of(new ReducedLine(MARGAUX, 2, 0), new ReducedLine(CHABLIS, 0, 1));
+    private static final List<AdjustedLine> LEFT =
+            List.of(new AdjustedLine(MARGAUX, 2, 0), new AdjustedLine(CHABLIS, 0, 1));
     private static final List<OrderLine> WRITTEN_OFF = List.of(new OrderLine(CHABLIS, 1));
     private static final List<PricedLine> PRICED_LINES =
             List.of(
@@ -312,7 +312,7 @@ final class Samples {
                         "Cancelled as you asked."));
         add(
                 Topics.ORDER_EVENTS,
-                new OrderReduced(
+                new OrderAdjusted(
                         ORDER,
                         6,
                         CUSTOMER,
@@ -377,14 +377,14 @@ final class Samples {
         add(
                 Topics.ORDER_EVENTS,
                 "cases",
-                new OrderReduced(
+                new OrderAdjusted(
                         ORDER,
                         6,
                         CUSTOMER,
                         List.of(
                                 new PricedLine(
                                         MARGAUX, LocalizedText.of("Margaux"), 600_000, 1, 6)),
-                        List.of(new ReducedLine(MARGAUX, 2, 0, 6)),
+                        List.of(new AdjustedLine(MARGAUX, 2, 0, 6)),
                         1_200_000,
                         AT,
                         null,
@@ -589,7 +589,7 @@ final class Samples {
                 new OrderBackordered(
                         ORDER, 2, CUSTOMER, MARGAUX, LocalizedText.of(MARGAUX_NAME), 7, LATER));
         add(Topics.ORDER_OUTCOMES, new OrderStockCommitted(ORDER, 5, CUSTOMER));
-        add(Topics.ORDER_OUTCOMES, new OrderStockReduced(ORDER, 5, CUSTOMER, 6));
+        add(Topics.ORDER_OUTCOMES, new OrderStockAdjusted(ORDER, 5, CUSTOMER, 6));
         add(
                 Topics.ORDER_OUTCOMES,
                 new OrderCanceled(
@@ -719,7 +719,7 @@ final class Samples {
                         LATER));
         add(Topics.PRODUCT_COMMANDS, new CommitStock(COMMIT_STOCK, ORDER, LINES));
         add(Topics.PRODUCT_COMMANDS, new ReleaseStock(UNDO_CHECK_STOCK, ORDER, LINES));
-        add(Topics.PRODUCT_COMMANDS, new ReduceStock(REDUCE_STOCK, ORDER, 6, LEFT));
+        add(Topics.PRODUCT_COMMANDS, new AdjustHold(ADJUST_HOLD, ORDER, 6, LEFT));
         add(Topics.PRODUCT_COMMANDS, new ReturnStock(UNDO_COMMIT_STOCK, ORDER, LINES, WRITTEN_OFF));
         add(
                 Topics.PRODUCT_COMMANDS,
@@ -779,7 +779,7 @@ final class Samples {
                 new StockBackordered(
                         CHECK_STOCK, ORDER, MARGAUX, LocalizedText.of(MARGAUX_NAME), 7, LATER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockCommitted(COMMIT_STOCK, ORDER));
-        add(Topics.ORCHESTRATOR_REPLIES, new StockReduced(REDUCE_STOCK, ORDER, 6));
+        add(Topics.ORCHESTRATOR_REPLIES, new HoldAdjusted(ADJUST_HOLD, ORDER, 6));
         add(Topics.ORCHESTRATOR_REPLIES, new StockTaken(COMMIT_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockLost(COMMIT_STOCK, ORDER));
         add(Topics.ORCHESTRATOR_REPLIES, new StockReleased(UNDO_CHECK_STOCK, ORDER));
@@ -989,7 +989,7 @@ final class Samples {
         add(
                 Topics.ORDER_EVENTS,
                 "repriced",
-                new OrderReduced(
+                new OrderAdjusted(
                         ORDER,
                         6,
                         CUSTOMER,

@@ -72,7 +72,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     "user-service",
                                     "Makes the customer a VIP while a large order is paid and not refunded.",
                                     OrderPaid.class,
-                                    OrderEvent.OrderReduced.class,
+                                    OrderEvent.OrderAdjusted.class,
                                     OrderEvent.OrderCancelRequested.class),
                             receives(
                                     "product-service",

@@ -69,7 +69,7 @@ final class OrderMailCauses {
             case OrderEvent.OrderPlaced _,
                     OrderEvent.PaymentExtended _,
                     OrderEvent.PaymentPageOpened _,
-                    OrderEvent.OrderReduced _,
+                    OrderEvent.OrderAdjusted _,
                     OrderEvent.OrderAddedToBox _,
                     OrderEvent.StoreMoved _,
                     OrderEvent.RefundFailed _,

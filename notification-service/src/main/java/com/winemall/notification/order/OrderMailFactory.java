@@ -114,7 +114,7 @@ final class OrderMailFactory {
                     OrderEvent.PaymentAuthorized _,
                     OrderEvent.PaymentTimedOut _,
                     OrderEvent.OrderCancelRequested _,
-                    OrderEvent.OrderReduced _,
+                    OrderEvent.OrderAdjusted _,
                     OrderEvent.OrderDelivered _,
                     OrderEvent.DeliveryWithdrawn _,
                     OrderEvent.OrderAddedToBox _,

@@ -31,7 +31,7 @@ final class OutcomeMailFactory {
                             "/orders/" + waiting.orderId(),
                             false,
                             waiting.title());
-            case OrderOutcome.OrderStockCommitted _, OrderOutcome.OrderStockReduced _ -> null;
+            case OrderOutcome.OrderStockCommitted _, OrderOutcome.OrderStockAdjusted _ -> null;
         };
     }
 

@@ -54,7 +54,7 @@ public class OrderWebhookPublisher {
                     new Cause(outcome.orderId(), 0, at).order(WebhookType.ORDER_BACKORDERED);
             case OrderOutcome.OrderCompleted _ -> cause.order(WebhookType.ORDER_PAYMENT_REQUESTED);
             case OrderOutcome.OrderCanceled it -> cause.canceled(it.reason());
-            case OrderOutcome.OrderStockCommitted _, OrderOutcome.OrderStockReduced _ -> null;
+            case OrderOutcome.OrderStockCommitted _, OrderOutcome.OrderStockAdjusted _ -> null;
         };
     }
 
@@ -80,7 +80,7 @@ public class OrderWebhookPublisher {
                     OrderEvent.PaymentExtended _,
                     OrderEvent.PaymentMethodChosen _,
                     OrderEvent.MoneyRecorded _,
-                    OrderEvent.OrderReduced _,
+                    OrderEvent.OrderAdjusted _,
                     OrderEvent.AddressChanged _,
                     OrderEvent.ShipmentWithdrawn _,
                     OrderEvent.DeliveryWithdrawn _,

@@ -11,7 +11,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.orchestrator.saga.Saga;
@@ -275,7 +275,7 @@ class OrderRepair implements Repair {
 
     private static boolean isEverything(KnownOrder order, List<OrderLine> units) {
         return units.stream().mapToInt(OrderLine::quantity).sum()
-                == order.unitsLeft().stream().mapToInt(ReducedLine::quantity).sum();
+                == order.unitsLeft().stream().mapToInt(AdjustedLine::quantity).sum();
     }
 
     /// A compensation has to name each wine with a positive quantity, even one that was taken out

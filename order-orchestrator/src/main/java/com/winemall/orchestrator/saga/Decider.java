@@ -14,7 +14,7 @@ import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.OrderUpdated;
@@ -40,7 +40,7 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
-import com.winemall.contracts.reply.StockReply.StockReduced;
+import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -103,10 +103,10 @@ public final class Decider {
     public Decision decide(Saga saga, SagaMessage message, Instant now) {
         var transition = new Transition(saga, definitionOf(saga), times, now);
         return switch (message) {
-            case ReplyReceived(StockReduced reply) -> StockReductions.confirmed(saga, reply, now);
-            case ReplyReceived(CouponReturned reply) when StockReductions.hasAskedFor(reply) ->
-                    StockReductions.couponReturned(saga, reply, now);
-            case EventReceived(OrderReduced event) -> StockReductions.requested(saga, event, now);
+            case ReplyReceived(HoldAdjusted reply) -> HoldAdjustments.confirmed(saga, reply, now);
+            case ReplyReceived(CouponReturned reply) when HoldAdjustments.hasAskedFor(reply) ->
+                    HoldAdjustments.couponReturned(saga, reply, now);
+            case EventReceived(OrderAdjusted event) -> HoldAdjustments.requested(saga, event, now);
             case ReplyReceived(StockTaken reply) -> stockTaken(saga, transition, reply);
             case ReplyReceived(var reply) -> reply(saga, transition, reply);
             case EventReceived(var event) -> event(saga, transition, event);
@@ -156,7 +156,7 @@ public final class Decider {
             case StockLost _ -> transition.refused(reply, CancelReason.STOCK_LOST, List.of(), null);
             case StockReleased _, StockReturned _, CouponReturned _ ->
                     transition.compensated(reply);
-            case StockReduced _, StockTaken _ ->
+            case HoldAdjusted _, StockTaken _ ->
                     throw new IllegalStateException(reply + " answers no step of the saga");
         }
         return transition.changed();
@@ -216,7 +216,7 @@ public final class Decider {
                     PaymentChargedBack _,
                     PaymentMethodChosen _,
                     MoneyRecorded _ -> {}
-            case OrderReduced _, PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ ->
+            case OrderAdjusted _, PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ ->
                     throw new IllegalStateException(event + " does not change the saga");
             case OrderPlaced _ ->
                     throw new IllegalStateException(saga.orderId() + " was placed before");

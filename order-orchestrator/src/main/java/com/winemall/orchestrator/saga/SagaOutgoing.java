@@ -3,7 +3,7 @@ package com.winemall.orchestrator.saga;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.Outgoing;
@@ -40,11 +40,11 @@ public final class SagaOutgoing {
                     Outgoing.to(Topics.PRODUCT_COMMANDS, command.commandId().value(), command);
             case CouponCommand command ->
                     Outgoing.to(Topics.COUPON_COMMANDS, command.commandId().value(), command);
-            case OrderStockReduced reduced ->
+            case OrderStockAdjusted adjusted ->
                     Outgoing.to(
                             Topics.ORDER_OUTCOMES,
-                            reduced.orderId() + "/reduced/" + reduced.orderVersion(),
-                            reduced);
+                            adjusted.orderId() + "/adjusted/" + adjusted.orderVersion(),
+                            adjusted);
             case OrderOutcome outcome ->
                     Outgoing.to(
                             Topics.ORDER_OUTCOMES,

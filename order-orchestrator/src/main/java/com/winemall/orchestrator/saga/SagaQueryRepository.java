@@ -2,7 +2,7 @@ package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -74,7 +74,7 @@ public interface SagaQueryRepository {
         }
     }
 
-    /// Returns the latest reduction of each order that had one. Reductions are stored only in the
+    /// Returns the latest adjustment of each order that had one. Adjustments are stored only in the
     /// log, not in the saga.
-    Map<OrderId, OrderReduced> reductions(List<OrderId> orders);
+    Map<OrderId, OrderAdjusted> adjustments(List<OrderId> orders);
 }

@@ -262,7 +262,7 @@ public class OrderChangeService {
                     .addKeyValue("adjustmentId", adjustment.id())
                     .addKeyValue("amount", adjustment.amount())
                     .addKeyValue("stockSettled", adjustment.isStockSettled())
-                    .log("order reduced");
+                    .log("order adjusted");
         }
         for (var withdrawal : batch.changedWithdrawals()) {
             log.atInfo()

@@ -285,7 +285,7 @@ class VatIT {
         shop.admin.post(neverLeft, "shipment", Shop.PARCEL).expect(200);
         shop.admin.delete("/api/orders/" + neverLeft + "/shipment").expect(200);
         // The audits of other tests would find an adjustment that is still due.
-        jdbc.sql("update order_reduction set due_at = null where order_id = ?")
+        jdbc.sql("update order_adjustment set due_at = null where order_id = ?")
                 .param(order.value())
                 .update();
 

@@ -204,7 +204,7 @@ class BallotIT {
         known.get(path + "/outcomes").expect(304);
         shop.admin.awaitStatus(order, "NOTPAYED");
         shop.admin.post(order, "cancellation", Shop.linesOf(new OrderLine(merchant.wine, 1)));
-        shop.saga.settleStock(shop.saga.await(order, OrderEvent.OrderReduced.class));
+        shop.saga.settleStock(shop.saga.await(order, OrderEvent.OrderAdjusted.class));
         shop.pay(order);
         merchant.command(ballot, "close").expect(200);
         var step = jdbc.sql("select step from ballot where offer_id = ?").param(ballot.value());

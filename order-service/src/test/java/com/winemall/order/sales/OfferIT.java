@@ -14,7 +14,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
@@ -80,7 +80,7 @@ class OfferIT {
 
             assertThat(one.number("cancelled")).isEqualTo(2);
             assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(2 * PRICE);
-            shop.saga.settleStock(shop.saga.await(order, OrderReduced.class));
+            shop.saga.settleStock(shop.saga.await(order, OrderAdjusted.class));
             shop.admin.awaitStatus(order, "PREPARING");
             shop.admin.awaitStatus(ofRed, "CANCELLED");
             var end = TestClock.now().plusSeconds(9_000).truncatedTo(ChronoUnit.SECONDS);

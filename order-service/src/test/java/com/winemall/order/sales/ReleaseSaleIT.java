@@ -21,7 +21,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
@@ -1494,10 +1494,10 @@ class ReleaseSaleIT {
         winner.awaitStatus(order, "NOTPAYED");
 
         winner.post(order, "cancellation", Shop.linesOf(new OrderLine(wine, 2)));
-        var reduced = saga.await(order, OrderReduced.class);
+        var adjusted = saga.await(order, OrderAdjusted.class);
         assertThat(me(sale, next).text("outcome")).isEqualTo("WAITLISTED");
-        saga.settleStock(reduced);
-        saga.settleStock(reduced);
+        saga.settleStock(adjusted);
+        saga.settleStock(adjusted);
 
         awaitAdmission(sale, next);
         assertUnits(sale, 3, 0, 3, 0, 0);

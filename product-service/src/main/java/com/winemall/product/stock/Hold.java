@@ -6,7 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,10 +102,10 @@ public record Hold(
         ///   again
         record Committed(Instant heldUntil, int givenBack, int writtenOff) implements State {
 
-            /// Applies a reduction. The units that the order keeps only ever fall, and those that
+            /// Applies an adjustment. The units that the order keeps only ever fall, and those that
             /// it gives back only ever rise, so a repeated or late command has no effect. The
             /// others are written off.
-            Committed reduced(int sold, ReducedLine left) {
+            Committed adjusted(int sold, AdjustedLine left) {
                 int kept = Math.min(sold - givenBack - writtenOff, left.quantity());
                 int back = Math.max(givenBack, sold - left.quantity() - left.writtenOff());
                 return new Committed(heldUntil, back, sold - kept - back);

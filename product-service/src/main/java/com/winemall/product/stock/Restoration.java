@@ -4,9 +4,9 @@ import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.product.stock.Hold.State;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class Restoration {
         return new RestoreStock.Outcome(sold, takenBack, missing, givenUp, restocked);
     }
 
-    private void restore(ReducedLine line) {
+    private void restore(AdjustedLine line) {
         var stock = stocks.get(line.productId());
         var hold = holds.of(command.orderId(), line.productId());
         if (stock == null) {
@@ -80,11 +80,11 @@ final class Restoration {
         }
     }
 
-    private void compare(Hold hold, State.Committed before, ReducedLine line) {
+    private void compare(Hold hold, State.Committed before, AdjustedLine line) {
         int surplus = hold.paidUnits() - line.quantity();
         if (surplus > 0) {
             var id = new CommandId(command.orderId() + "/repair/" + line.quantity());
-            returns.reduce(new ReduceStock(id, command.orderId(), 0, List.of(line)));
+            returns.adjust(new AdjustHold(id, command.orderId(), 0, List.of(line)));
             note(takenBack, line, surplus);
         } else if (surplus < 0) {
             restocked &= before.writtenOff() <= line.writtenOff();
@@ -93,7 +93,7 @@ final class Restoration {
     }
 
     /// Units that the order has written off have left the stock, too.
-    private void sellAnew(Stock stock, ReducedLine line) {
+    private void sellAnew(Stock stock, AdjustedLine line) {
         int units = line.quantity() + line.writtenOff();
         if (units == 0) {
             return;
@@ -160,7 +160,7 @@ final class Restoration {
         return command.sales().get(stock.productId().value());
     }
 
-    private static void note(List<OrderLine> list, ReducedLine line, int units) {
+    private static void note(List<OrderLine> list, AdjustedLine line, int units) {
         if (units > 0) {
             list.add(new OrderLine(line.productId(), units));
         }

@@ -2,7 +2,7 @@ package com.winemall.product.stock;
 
 import com.winemall.audit.order.RestoreStock;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.Set;
@@ -35,7 +35,7 @@ public class RestoreStockHandler {
         Set<OrderId> orders = new HashSet<>(command.displaced());
         orders.add(command.orderId());
         var products =
-                command.lines().stream().map(ReducedLine::productId).collect(Collectors.toSet());
+                command.lines().stream().map(AdjustedLine::productId).collect(Collectors.toSet());
         var sales = Set.copyOf(command.sales().values());
         return transaction.execute(status -> {
             var batch = stocks.load(products, orders, sales, clock.instant());

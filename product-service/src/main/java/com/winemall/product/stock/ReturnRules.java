@@ -2,11 +2,11 @@ package com.winemall.product.stock;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.StockCommand;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.StockReply.StockReduced;
+import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.product.stock.Hold.State;
@@ -38,7 +38,7 @@ final class ReturnRules {
 
     /// Takes back the removed units of an order that goes on. The rest comes back when the order
     /// ends.
-    StockReply reduce(ReduceStock command) {
+    StockReply adjust(AdjustHold command) {
         for (var left : command.left()) {
             var hold = holds.of(command.orderId(), left.productId());
             if (hold == null) {
@@ -52,16 +52,16 @@ final class ReturnRules {
                 giveBack(hold, hold.quantity() - left.quantity());
                 backorders.serve(stock(hold.productId()));
             } else if (hold.state() instanceof State.Committed before) {
-                takeBack(command, hold, before, before.reduced(hold.quantity(), left));
+                takeBack(command, hold, before, before.adjusted(hold.quantity(), left));
             }
         }
-        return new StockReduced(command.commandId(), command.orderId(), command.orderVersion());
+        return new HoldAdjusted(command.commandId(), command.orderId(), command.orderVersion());
     }
 
     /// Takes back units of a paid order that goes on. An open sale has to get its units back,
     /// because it offers them again if the order ends later.
     private void takeBack(
-            ReduceStock command, Hold hold, State.Committed before, State.Committed after) {
+            AdjustHold command, Hold hold, State.Committed before, State.Committed after) {
         holds.put(hold.to(after));
         int units = after.givenBack() - before.givenBack();
         if (units > 0) {

@@ -14,7 +14,7 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.CommitStock;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
@@ -103,7 +103,7 @@ public final class StockBatch {
         return switch (command) {
             case ReserveStock reserve -> reservations.reserve(reserve);
             case CommitStock commit -> commit(commit);
-            case ReduceStock reduce -> returns.reduce(reduce);
+            case AdjustHold adjust -> returns.adjust(adjust);
             case ReleaseStock release -> returns.release(release);
             case ReturnStock giveBack -> returns.takeBack(giveBack);
         };

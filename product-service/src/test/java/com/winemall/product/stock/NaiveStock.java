@@ -17,7 +17,7 @@ import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.CommitStock;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
@@ -96,7 +96,7 @@ final class NaiveStock {
                 switch (command) {
                     case ReserveStock reserve -> reserve(reserve, now);
                     case CommitStock commit -> commit(commit);
-                    case ReduceStock _ ->
+                    case AdjustHold _ ->
                             throw new IllegalArgumentException("the orders here have one line");
                     case ReleaseStock release -> {
                         endHold(release, State.RELEASED);

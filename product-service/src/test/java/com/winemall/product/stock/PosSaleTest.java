@@ -6,11 +6,11 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.product.StockCommand;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
 import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
@@ -201,11 +201,11 @@ class PosSaleTest {
             int order, int writtenOff) {
         oneOfTwoIsShort();
         var refund =
-                new ReduceStock(
+                new AdjustHold(
                         new CommandId("refund"),
                         order(order),
                         9,
-                        List.of(new ReducedLine(WINE, 0, writtenOff)));
+                        List.of(new AdjustedLine(WINE, 0, writtenOff)));
 
         handle(refund);
         handle(refund);

@@ -7,7 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.StockCommand;
 import java.time.Instant;
@@ -63,7 +63,7 @@ class RestorationTest {
                             batch.handle(Asked.allot(item, new ProductId(wine), 3, null, 1)));
                     return List.of();
                 });
-        var lines = List.of(new ReducedLine(WINE, 2, 0), new ReducedLine(second, 1, 0));
+        var lines = List.of(new AdjustedLine(WINE, 2, 0), new AdjustedLine(second, 1, 0));
 
         var outcome =
                 restore(
@@ -120,7 +120,7 @@ class RestorationTest {
                         ORDER,
                         new CustomerId(new UUID(2, 1)),
                         Map.of(),
-                        List.of(new ReducedLine(WINE, quantity, 0)),
+                        List.of(new AdjustedLine(WINE, quantity, 0)),
                         Set.of(displaced)));
     }
 

@@ -4,11 +4,11 @@ import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.topic.Topics;
@@ -57,7 +57,7 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
     @Override
     public boolean listensFor(Class<? extends Message> type) {
         return type == OrderPaid.class
-                || type == OrderReduced.class
+                || type == OrderAdjusted.class
                 || type == OrderRefunded.class
                 || type == PaymentChargedBack.class
                 || type == OrderCancelRequested.class;
@@ -96,12 +96,12 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
             case OrderPaid paid
                     when paid.bottles().count() >= Grade.VIP_BOTTLES_MIN && !isReplacement(paid) ->
                     Optional.of(new Row(paid.orderId(), paid.customerId(), paid.bottles()));
-            case OrderReduced reduced ->
+            case OrderAdjusted adjusted ->
                     Optional.of(
                             new Row(
-                                    reduced.orderId(),
+                                    adjusted.orderId(),
                                     null,
-                                    Bottles.sum(reduced.left(), ReducedLine::bottles)));
+                                    Bottles.sum(adjusted.left(), AdjustedLine::bottles)));
             case OrderCancelRequested cancelled ->
                     Optional.of(new Row(cancelled.orderId(), null, Bottles.NONE));
             // Only a full refund counts here, because a partial refund of money removes no bottles.

@@ -9,7 +9,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.Purchase;
@@ -114,11 +114,11 @@ class VipIT {
         var user = api.aUser();
         var first = paid(user, 100);
         var second = paid(user, 120);
-        Stream.of(first, second, cancelled(first), reduced(second, 100)).forEach(orders::send);
+        Stream.of(first, second, cancelled(first), adjusted(second, 100)).forEach(orders::send);
         awaitHandled(first, second);
         assertThat(gradeOf(user)).isEqualTo("VIP");
 
-        Stream.of(reduced(second, 99), reduced(second, 100), first, second).forEach(orders::send);
+        Stream.of(adjusted(second, 99), adjusted(second, 100), first, second).forEach(orders::send);
         awaitHandled(first, second);
 
         assertThat(gradeOf(user)).isEqualTo("STANDARD");
@@ -189,9 +189,9 @@ class VipIT {
                 null);
     }
 
-    private static OrderEvent reduced(OrderPaid order, int left) {
-        var line = new ReducedLine(new ProductId(new UUID(0, 1)), left, 0);
-        return new OrderEvent.OrderReduced(
+    private static OrderEvent adjusted(OrderPaid order, int left) {
+        var line = new AdjustedLine(new ProductId(new UUID(0, 1)), left, 0);
+        return new OrderEvent.OrderAdjusted(
                 order.orderId(),
                 8,
                 order.customerId(),
@@ -241,8 +241,8 @@ class VipIT {
     }
 
     private static OrderEvent casesLeft(OrderPaid order, ProductId wine, int cases) {
-        var left = List.of(new ReducedLine(wine, cases, 0, 6));
-        return new OrderEvent.OrderReduced(
+        var left = List.of(new AdjustedLine(wine, cases, 0, 6));
+        return new OrderEvent.OrderAdjusted(
                 order.orderId(),
                 8,
                 order.customerId(),

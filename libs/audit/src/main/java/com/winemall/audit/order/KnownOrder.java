@@ -4,7 +4,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ public record KnownOrder(
         OrderPlaced placed,
         boolean hasLeft,
         @Nullable CancelReason reason,
-        List<ReducedLine> unitsLeft,
+        List<AdjustedLine> unitsLeft,
         List<PricedLine> pricedLines,
         long discount,
         long couponDiscount,

@@ -3,7 +3,7 @@ package com.winemall.audit.order;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public record RestoreStock(
         OrderId orderId,
         CustomerId customerId,
         Map<UUID, SaleId> sales,
-        List<ReducedLine> lines,
+        List<AdjustedLine> lines,
         Set<OrderId> displaced) {
 
     /// Nothing may be stored unless [#isComplete].

@@ -11,7 +11,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
@@ -272,7 +272,7 @@ public sealed interface OrderEvent extends Message {
     }
 
     /// The order was partially cancelled or refunded, and continues with the remaining items. Sent
-    /// again until the saga has published `OrderStockReduced`.
+    /// again until the saga has published `OrderStockAdjusted`.
     ///
     /// @param removed the cancelled or refunded units; empty if only units that were written off
     ///   are for sale again
@@ -282,19 +282,19 @@ public sealed interface OrderEvent extends Message {
     ///   longer reach the coupon minimum or the free delivery threshold; absent if there is none
     /// @param promoCodeLapsed whether the order has lost all of its discount in this way, so that its
     ///   coupon is to be returned
-    @WireName("OrderReduced")
-    record OrderReduced(
+    @WireName("OrderAdjusted")
+    record OrderAdjusted(
             OrderId orderId,
             long version,
             CustomerId customerId,
             List<PricedLine> removed,
-            List<ReducedLine> left,
+            List<AdjustedLine> left,
             long total,
-            Instant reducedAt,
+            Instant adjustedAt,
             @Nullable Long repriced,
             boolean promoCodeLapsed)
             implements OrderEvent {
-        public OrderReduced {
+        public OrderAdjusted {
             removed = List.copyOf(removed);
             left = List.copyOf(left);
         }
@@ -453,7 +453,7 @@ public sealed interface OrderEvent extends Message {
     /// @param removed the units that this refund is for, which are none if only the price was
     ///   lowered
     /// @param kept the units that the order still has
-    /// @param repriced the price increase described in `OrderReduced`, which is deducted from the
+    /// @param repriced the price increase described in `OrderAdjusted`, which is deducted from the
     ///   refund
     /// @param deduction the amount that staff chose not to refund for the removed units, in minor
     ///   units; absent if there is none

@@ -83,12 +83,12 @@ public sealed interface OrderOutcome extends Message {
     record OrderStockCommitted(OrderId orderId, long version, CustomerId customerId)
             implements OrderOutcome {}
 
-    /// The stock of a reduced order is settled.
+    /// The stock of an adjusted order is settled.
     ///
     /// @param version the saga version, which this outcome does not change
     /// @param orderVersion the order version after the adjustment
-    @WireName("OrderStockReduced")
-    record OrderStockReduced(
+    @WireName("OrderStockAdjusted")
+    record OrderStockAdjusted(
             OrderId orderId, long version, CustomerId customerId, long orderVersion)
             implements OrderOutcome {}
 

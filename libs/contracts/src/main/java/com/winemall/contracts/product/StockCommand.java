@@ -5,7 +5,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.WireName;
@@ -63,16 +63,16 @@ public sealed interface StockCommand extends ProductCommand {
         }
     }
 
-    /// The order was reduced: take back the removed units. Has no effect on an order that has
+    /// The order was adjusted: take back the removed units. Has no effect on an order that has
     /// ended.
     ///
     /// @param orderVersion the order version after the adjustment
     /// @param left the remaining quantity of each wine
-    @WireName("ReduceStock")
-    record ReduceStock(
-            CommandId commandId, OrderId orderId, long orderVersion, List<ReducedLine> left)
+    @WireName("AdjustHold")
+    record AdjustHold(
+            CommandId commandId, OrderId orderId, long orderVersion, List<AdjustedLine> left)
             implements StockCommand {
-        public ReduceStock {
+        public AdjustHold {
             left = List.copyOf(left);
         }
 

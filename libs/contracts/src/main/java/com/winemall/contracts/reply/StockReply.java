@@ -63,11 +63,11 @@ public sealed interface StockReply extends SagaReply {
     @WireName("StockCommitted")
     record StockCommitted(CommandId commandId, OrderId orderId) implements StockReply {}
 
-    /// The removed units of a reduced order were taken back.
+    /// The removed units of an adjusted order were taken back.
     ///
     /// @param orderVersion the order version from the command
-    @WireName("StockReduced")
-    record StockReduced(CommandId commandId, OrderId orderId, long orderVersion)
+    @WireName("HoldAdjusted")
+    record HoldAdjusted(CommandId commandId, OrderId orderId, long orderVersion)
             implements StockReply {}
 
     /// The stock cannot be committed: the hold expired or does not exist.

@@ -8,7 +8,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.saga.Direction;
 import com.winemall.orchestrator.saga.LogEntry;
@@ -146,21 +146,21 @@ class JdbcSagaQueryRepository implements SagaQueryRepository {
     }
 
     @Override
-    public Map<OrderId, OrderReduced> reductions(List<OrderId> orders) {
+    public Map<OrderId, OrderAdjusted> adjustments(List<OrderId> orders) {
         return jdbc
                 .sql(
                         """
                         select distinct on (order_id) message
                         from %s
-                        where order_id = any(:ids::uuid[]) and message_type = 'OrderReduced'
+                        where order_id = any(:ids::uuid[]) and message_type = 'OrderAdjusted'
                         order by order_id, (message ->> 'version')::bigint desc
                         """
                                 .formatted(SagaArchiveRepository.LOG_ENTRIES))
                 .param("ids", texts(orders, OrderId::value))
-                .query((row, _) -> json.read(row.getString("message"), OrderReduced.class))
+                .query((row, _) -> json.read(row.getString("message"), OrderAdjusted.class))
                 .list()
                 .stream()
-                .collect(Collectors.toMap(OrderReduced::orderId, it -> it));
+                .collect(Collectors.toMap(OrderAdjusted::orderId, it -> it));
     }
 
     @Override

@@ -91,13 +91,13 @@ class SagaController {
         var after = paging.after() == null ? null : new OrderId(paging.after());
         var entries = queries.search(search, now, after, paging.offset(), paging.size());
         var reasons = stuckReasons.of(entries.stream().map(Entry::saga).toList(), now);
-        var reductions =
-                queries.reductions(entries.stream().map(it -> it.saga().orderId()).toList());
+        var adjustments =
+                queries.adjustments(entries.stream().map(it -> it.saga().orderId()).toList());
         return PageOf.of(
                 entries.stream()
                         .map(entry -> {
                             var id = entry.saga().orderId();
-                            return SagaView.of(entry, reductions.get(id), reasons.get(id), null);
+                            return SagaView.of(entry, adjustments.get(id), reasons.get(id), null);
                         })
                         .toList(),
                 paging,
@@ -279,8 +279,8 @@ class SagaController {
     private SagaView view(OrderId orderId) {
         var entry = finder.find(orderId).orElseThrow(() -> notFound(orderId));
         var reasons = stuckReasons.of(List.of(entry.saga()), clock.instant());
-        var reduced = queries.reductions(List.of(orderId)).get(orderId);
-        return SagaView.of(entry, reduced, reasons.get(orderId), queries.log(orderId));
+        var adjusted = queries.adjustments(List.of(orderId)).get(orderId);
+        return SagaView.of(entry, adjusted, reasons.get(orderId), queries.log(orderId));
     }
 
     private static ProblemException notFound(OrderId orderId) {

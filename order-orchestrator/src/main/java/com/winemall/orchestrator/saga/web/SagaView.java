@@ -12,7 +12,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Titled;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Saga.Pending;
@@ -63,7 +63,7 @@ record SagaView(
 
     static SagaView of(
             SagaQueryRepository.Entry entry,
-            @Nullable OrderReduced reduced,
+            @Nullable OrderAdjusted adjusted,
             @Nullable String stuckReason,
             @Nullable List<LogEntry> log) {
         var saga = entry.saga();
@@ -75,7 +75,7 @@ record SagaView(
                 saga.state(),
                 saga.version(),
                 saga.definitionVersion(),
-                LineView.of(saga).stream().map(line -> line.after(reduced)).toList(),
+                LineView.of(saga).stream().map(line -> line.after(adjusted)).toList(),
                 pending,
                 pending == null ? entry.updatedAt() : pending.since(),
                 saga.dueAt(),
@@ -106,10 +106,10 @@ record SagaView(
             @Nullable Integer left)
             implements Titled {
 
-        private LineView after(@Nullable OrderReduced reduced) {
-            return reduced == null
+        private LineView after(@Nullable OrderAdjusted adjusted) {
+            return adjusted == null
                     ? this
-                    : reduced.left().stream()
+                    : adjusted.left().stream()
                             .filter(it -> it.productId().equals(productId))
                             .findFirst()
                             .map(it -> new LineView(productId, quantity, title, it.quantity()))

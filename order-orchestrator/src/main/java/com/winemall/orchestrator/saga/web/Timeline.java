@@ -17,7 +17,7 @@ import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.OrderUpdated;
@@ -43,7 +43,7 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
-import com.winemall.contracts.reply.StockReply.StockReduced;
+import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -78,7 +78,7 @@ final class Timeline {
     private boolean isOffline;
 
     private final Set<Long> toldMoney = new HashSet<>();
-    private final Set<Long> toldReductions = new HashSet<>();
+    private final Set<Long> toldAdjustments = new HashSet<>();
     private final Set<Long> toldRefunds = new HashSet<>();
     private boolean wasReady;
     private boolean cancellationTold;
@@ -177,7 +177,7 @@ final class Timeline {
                     tell(TimelineCode.COUPON_RETURNED);
                 }
             }
-            case CouponChecked _, StockReduced _ -> {}
+            case CouponChecked _, HoldAdjusted _ -> {}
         }
     }
 
@@ -230,10 +230,10 @@ final class Timeline {
                             CancelReason.PAYMENT_TIMEOUT,
                             entry(TimelineCode.PAYMENT_TIMED_OUT, it.dueAt()));
             case OrderCancelRequested request -> cancelRequested(request.reason());
-            // order-service resends this event until the stock is reduced, so deduplicate by
+            // order-service resends this event until the stock is adjusted, so deduplicate by
             // version.
-            case OrderReduced it -> {
-                if (toldReductions.add(it.version()) && !it.removed().isEmpty()) {
+            case OrderAdjusted it -> {
+                if (toldAdjustments.add(it.version()) && !it.removed().isEmpty()) {
                     partiallyCancelled(it);
                 }
             }
@@ -348,26 +348,26 @@ final class Timeline {
         return message == null ? entry : entry.followedBy(message);
     }
 
-    private void partiallyCancelled(OrderReduced reduced) {
+    private void partiallyCancelled(OrderAdjusted adjusted) {
         record Line(String title, int quantity) {}
         var lines =
-                reduced.removed().stream()
+                adjusted.removed().stream()
                         .map(it -> new Line(texts.of(it.title()), it.quantity()))
                         .toList();
         List<String> sentences = new ArrayList<>();
         lines.forEach(
                 it -> sentences.add(texts.sentence("order.removed", it.quantity(), it.title())));
-        if (reduced.repriced() != null) {
-            sentences.add(texts.sentence("order.repriced", texts.money(reduced.repriced())));
+        if (adjusted.repriced() != null) {
+            sentences.add(texts.sentence("order.repriced", texts.money(adjusted.repriced())));
         }
-        sentences.add(texts.sentence("order.rest", texts.money(reduced.total())));
+        sentences.add(texts.sentence("order.rest", texts.money(adjusted.total())));
         tell(
                 worded(
                         TimelineCode.ORDER_PARTIALLY_CANCELLED,
                         String.join(" ", sentences),
                         lines,
-                        reduced.total(),
-                        reduced.repriced()));
+                        adjusted.total(),
+                        adjusted.repriced()));
     }
 
     private void cancelRequested(CancelReason reason) {

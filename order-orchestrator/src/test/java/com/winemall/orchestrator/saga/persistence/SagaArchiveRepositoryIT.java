@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.orchestrator.OrchestratorServiceTest;
@@ -135,14 +135,14 @@ class SagaArchiveRepositoryIT {
         var id = order.orderId();
         var before = timeline(order);
         var now = clock.instant();
-        var left = List.of(new ReducedLine(WINE, 1, 0));
+        var left = List.of(new AdjustedLine(WINE, 1, 0));
 
         archiveAfter(91);
         handle(new WithdrawalRequested(id, 5, order.customerId(), BOTTLE, now, null));
         archiveAfter(91);
-        var reduced =
+        var adjusted =
                 handle(
-                        new OrderReduced(
+                        new OrderAdjusted(
                                 id,
                                 6,
                                 order.customerId(),
@@ -153,13 +153,13 @@ class SagaArchiveRepositoryIT {
                                 null,
                                 false));
         archiveAfter(91);
-        var reductions = queries.reductions(List.of(id));
+        var adjustments = queries.adjustments(List.of(id));
         handle(new PaymentChargedBack(id, 7, 1_000, false, now));
         archiveAfter(91);
         var cancelled = handle(mall.cancelRequest(order));
 
-        assertThat(reduced.messages()).singleElement().isInstanceOf(ReduceStock.class);
-        assertThat(reductions.get(id).left()).isEqualTo(left);
+        assertThat(adjusted.messages()).singleElement().isInstanceOf(AdjustHold.class);
+        assertThat(adjustments.get(id).left()).isEqualTo(left);
         assertThat(cancelled.messages()).singleElement().isInstanceOf(ReturnStock.class);
         assertThat(timeline(order))
                 .startsWith(before.toArray(JsonNode[]::new))

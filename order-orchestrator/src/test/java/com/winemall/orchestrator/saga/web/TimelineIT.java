@@ -25,7 +25,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
@@ -38,7 +38,7 @@ import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
@@ -771,12 +771,12 @@ class TimelineIT {
         var wine = order.lines().getFirst().productId();
         for (int version : List.of(12, 11)) {
             mall.publish(
-                    new OrderReduced(
+                    new OrderAdjusted(
                             order.orderId(),
                             version,
                             order.customerId(),
                             List.of(new PricedLine(wine, LocalizedText.of("Almaviva"), 30_000, 1)),
-                            List.of(new ReducedLine(wine, 12 - version, 0)),
+                            List.of(new AdjustedLine(wine, 12 - version, 0)),
                             0,
                             clock.instant(),
                             null,
@@ -789,7 +789,7 @@ class TimelineIT {
                         .header("Authorization", admin)
                         .exchange()
                         .expectBody()
-                        .jsonPath("$.log[?(@.messageType == 'OrderReduced')].message.version")
+                        .jsonPath("$.log[?(@.messageType == 'OrderAdjusted')].message.version")
                         .isEqualTo(List.of(12, 11)));
 
         http.get()

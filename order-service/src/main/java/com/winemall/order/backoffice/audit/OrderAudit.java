@@ -115,19 +115,19 @@ class OrderAudit {
                 select customer_order.id,
                        customer_order.id || ' costs ' || customer_order.total || ', paid '
                        || payment.amount || ', refunded ' || payment.refunded || ', retained '
-                       || coalesce(reduced.retained, 0)
+                       || coalesce(adjusted.retained, 0)
                 from payment
                 join customer_order on customer_order.id = payment.order_id
                 left join (
                     select order_id, sum(amount) as amount, sum(retained) as retained
-                    from order_reduction
+                    from order_adjustment
                     where (:all or order_id = any(:ids::uuid[]))
-                    group by order_id) as reduced on reduced.order_id = payment.order_id
+                    group by order_id) as adjusted on adjusted.order_id = payment.order_id
                 where (:all or payment.order_id = any(:ids::uuid[]))
-                  and (payment.refunded <> coalesce(reduced.amount, 0)
+                  and (payment.refunded <> coalesce(adjusted.amount, 0)
                        or payment.status = 'CAPTURED'
                           and payment.amount - payment.refunded
-                              <> customer_order.total + coalesce(reduced.retained, 0))
+                              <> customer_order.total + coalesce(adjusted.retained, 0))
                 """);
     }
 
@@ -222,10 +222,10 @@ class OrderAudit {
     @Bean
     Invariant adjustmentsAreSettled() {
         return new Invariant(
-                AuditRule.REDUCTION_IS_SETTLED,
+                AuditRule.ADJUSTMENT_IS_SETTLED,
 """
-select order_id, order_id || ', reduced at ' || requested_at || ': no stock reply'
-from order_reduction
+select order_id, order_id || ', adjusted at ' || requested_at || ': no stock reply'
+from order_adjustment
 where due_at is not null and requested_at < :now - :grace::interval
 union all
 select order_id, order_id || ', refund of ' || amount || ': ' || coalesce(error, 'not requested')

@@ -104,7 +104,7 @@ class PublishedFacts {
                       'PREPARING', 'READY', 'COLLECTED', 'SHIPPING', 'DELIVERED', 'CANCELLED')
                   and replaces is null
                   and (bottles >= %1$d
-                       or exists (select from order_reduction where order_reduction.order_id = customer_order.id))
+                       or exists (select from order_adjustment where order_adjustment.order_id = customer_order.id))
                   and (lost = 0 or lost >= payment.amount)
                   and not exists (select from refund
                                   where refund.order_id = customer_order.id

@@ -35,9 +35,9 @@ class ShippedBottleRepository {
                 union all
                 select country, entry.at, is_refund, removed
                 from shipped
-                cross join lateral (select requested_at, removed from order_reduction
+                cross join lateral (select requested_at, removed from order_adjustment
                                     where order_id = shipped.id and requested_at > shipped.at
-                                    offset 0) as reduction
+                                    offset 0) as adjustment
                 cross join lateral (values (shipped.at, false), (requested_at, true)) as entry (at, is_refund))
             select country, "productId" as wine, max(title::text)::jsonb as title,
                    coalesce(sum(bottles) filter (where not is_refund), 0) as sent,

@@ -96,9 +96,9 @@ public class MoneyMovementRepository {
                    (select jsonb_agg(jsonb_build_object('before', bill_before, 'after', bill_after,
                                                         'amount', amount)
                                      order by order_version, id)
-                    from order_reduction
+                    from order_adjustment
                     where order_id = customer_order.id
-                      and (amount > 0 or retained > 0 or requested_at > captured_at)) as reductions,
+                      and (amount > 0 or retained > 0 or requested_at > captured_at)) as adjustments,
                    (select jsonb_agg(to_jsonb(entry) - 'number' order by number)
                     from (%s
                           union all
@@ -244,7 +244,7 @@ public class MoneyMovementRepository {
                 row.getLong("paid"),
                 row.getString("reference"),
                 PaymentMethod.valueOf(row.getString("method")),
-                listOf(row.getString("reductions"), PaidOrder.Adjusted[].class),
+                listOf(row.getString("adjustments"), PaidOrder.Adjusted[].class),
                 listOf(row.getString("entries"), EntryRow[].class).stream()
                         .map(EntryRow::entry)
                         .toList());

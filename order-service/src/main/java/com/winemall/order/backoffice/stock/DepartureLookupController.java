@@ -37,9 +37,9 @@ class DepartureLookupController implements DepartureLookupApi {
         var ids = repository.changedOrders(body);
         // The orders are read first, so that none has an adjustment that is not seen.
         var changed = orders.findAll(ids);
-        var reduced = adjustments.of(ids).stream().collect(groupingBy(Adjustment::orderId));
+        var adjusted = adjustments.of(ids).stream().collect(groupingBy(Adjustment::orderId));
         for (var order : changed) {
-            var gone = new DepartedUnits(order, reduced.getOrDefault(order.id(), List.of()));
+            var gone = new DepartedUnits(order, adjusted.getOrDefault(order.id(), List.of()));
             boolean hasLeft = order.status().hasLeft();
             gone.at(body.at())
                     .forEach((wine, units) ->

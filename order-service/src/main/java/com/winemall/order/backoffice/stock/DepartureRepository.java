@@ -27,7 +27,7 @@ class DepartureRepository {
         this.jdbc = jdbc;
     }
 
-    /// Returns the orders that were handed over, taken back or reduced.
+    /// Returns the orders that were handed over, taken back or adjusted.
     Set<OrderId> changedOrders(DepartureLookup wanted) {
         return jdbc.sql(
                         """
@@ -36,7 +36,7 @@ class DepartureRepository {
                         where updated_at > :since
                           and (status in ('SHIPPING', 'DELIVERED', 'COLLECTED')
                                or withdrawn_numbers is not null
-                               or exists (select from order_reduction where order_id = o.id))
+                               or exists (select from order_adjustment where order_id = o.id))
                           and exists (select from jsonb_array_elements(lines) line
                                       where line ->> 'productId' = any(:wines::text[]))
                         """)

@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The table `order_reduction`.
+/// The table `order_adjustment`.
 @Repository
 class AdjustmentRepository implements OrderChildRepository<Adjustment> {
 
@@ -25,7 +25,7 @@ class AdjustmentRepository implements OrderChildRepository<Adjustment> {
 
     private static final SqlTable<Adjustment> TABLE =
             new SqlTable<>(
-                    "order_reduction",
+                    "order_adjustment",
                     "id",
                     List.of(
                             column("id", "uuid", Adjustment::id),
@@ -60,7 +60,7 @@ class AdjustmentRepository implements OrderChildRepository<Adjustment> {
         return jdbc.sql(
                         """
                         select %s, bill_before as before, bill_after as after
-                        from order_reduction where order_id = any(:ids::uuid[]) order by id
+                        from order_adjustment where order_id = any(:ids::uuid[]) order by id
                         """
                                 .formatted(TABLE.names()))
                 .param("ids", texts(orders, OrderId::value))
@@ -76,7 +76,7 @@ class AdjustmentRepository implements OrderChildRepository<Adjustment> {
     /// The orders of adjustments that are due.
     Set<OrderId> dueOrders(Instant now, int max) {
         return jdbc.sql(
-                        "select order_id from order_reduction where due_at <= :now order by due_at limit :max")
+                        "select order_id from order_adjustment where due_at <= :now order by due_at limit :max")
                 .param("now", utc(now))
                 .param("max", max)
                 .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))

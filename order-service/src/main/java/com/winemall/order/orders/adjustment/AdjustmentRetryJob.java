@@ -21,12 +21,12 @@ class AdjustmentRetryJob implements PollingJob {
 
     @Override
     public String jobName() {
-        return "order-reductions";
+        return "order-adjustments";
     }
 
     @Override
     public String dueCondition() {
-        return "(select min(due_at) from order_reduction) <= :now";
+        return "(select min(due_at) from order_adjustment) <= :now";
     }
 
     @Override

@@ -185,15 +185,15 @@ class RefundController {
             @PathVariable UUID id,
             @RequestParam(defaultValue = "false") boolean all) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
-        var reduced =
+        var adjusted =
                 adjustments.of(Set.of(order.id())).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));
         return refunds.of(Set.of(order.id())).stream()
                 // An order that has ended without its money has nothing to refund.
                 .filter(refund ->
-                        reduced.containsKey(refund.id())
+                        adjusted.containsKey(refund.id())
                                 || (all && refund.state() != RefundState.SET_OFF))
-                .map(refund -> RefundView.of(refund, reduced.get(refund.id()), caller))
+                .map(refund -> RefundView.of(refund, adjusted.get(refund.id()), caller))
                 .toList();
     }
 

@@ -122,10 +122,10 @@ class ChangedOrderController {
         var ids = Set.copyOf(changed);
         Map<OrderId, Payment> paid = reader.maySeeBuyersAndPayments() ? payments.of(ids) : Map.of();
         var refunded = refunds.of(ids).stream().collect(Collectors.groupingBy(Refund::orderId));
-        var reduced =
+        var adjusted =
                 adjustments.of(ids).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));
-        Function<Refund, RefundView> view = it -> RefundView.of(it, reduced.get(it.id()), reader);
+        Function<Refund, RefundView> view = it -> RefundView.of(it, adjusted.get(it.id()), reader);
         return orders.findAll(ids).stream()
                 .sorted(Comparator.comparingInt(order -> changed.indexOf(order.id())))
                 .map(order ->

@@ -55,9 +55,9 @@ class FormerCustomerCleanupJob {
             left join payment on payment.order_id = customer_order.id
             where (fulfilment ->> 'type' = 'DELIVERY'
                    or cancel_note is not null or cancel_message is not null
-                   or exists (select from order_reduction
+                   or exists (select from order_adjustment
                               where order_id = customer_order.id
-                                and (order_reduction.reason is not null or message is not null))
+                                and (order_adjustment.reason is not null or message is not null))
                    or exists (select from refund
                               where order_id = customer_order.id and settlement <> ''))
               and (customer_order.updated_at < :before

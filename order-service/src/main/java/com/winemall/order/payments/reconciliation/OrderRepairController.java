@@ -4,7 +4,7 @@ import com.winemall.audit.RepairService;
 import com.winemall.audit.order.KnownOrder;
 import com.winemall.audit.order.OrderRepairApi;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRecoveryService;
 import com.winemall.order.orders.core.pricing.LineItem;
@@ -134,7 +134,7 @@ class OrderRepairController implements OrderRepairApi {
                 order.status().hasLeft(),
                 order.reason(),
                 lines.stream()
-                        .map(it -> new ReducedLine(it.productId(), it.quantity(), it.writtenOff()))
+                        .map(it -> new AdjustedLine(it.productId(), it.quantity(), it.writtenOff()))
                         .toList(),
                 lines.stream().filter(it -> it.title() != null).map(LineItem::priced).toList(),
                 order.bill().discount(),

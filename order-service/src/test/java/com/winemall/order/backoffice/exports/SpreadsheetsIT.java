@@ -244,14 +244,14 @@ class SpreadsheetsIT {
     void the_report_of_sales_has_the_total_of_the_statement_in_each_month(
             @Autowired InMemoryUserClient users) throws IOException {
         users.add(shop.customer.id(), "Kim", true);
-        var reducedUnpaid = shop.accept(shop.placed(), Shop.DISCOUNT, 3_000);
+        var adjustedUnpaid = shop.accept(shop.placed(), Shop.DISCOUNT, 3_000);
         shop.customer
-                .post(reducedUnpaid, "cancellation", Shop.linesOf(new OrderLine(Shop.BAROLO, 1)))
+                .post(adjustedUnpaid, "cancellation", Shop.linesOf(new OrderLine(Shop.BAROLO, 1)))
                 .expect(202);
-        shop.deliver(shop.pay(reducedUnpaid));
+        shop.deliver(shop.pay(adjustedUnpaid));
         shop.admin
                 .post(
-                        reducedUnpaid,
+                        adjustedUnpaid,
                         "refunds",
                         Shop.refundOf(Shop.ALMAVIVA, 1, "\"restock\":false"))
                 .expect(201);
@@ -266,9 +266,9 @@ class SpreadsheetsIT {
                 .expect(201);
         try (var unknown = new Shop(shop.customer.port())) {
             var ofFormerCustomer = unknown.paid();
-            shop.awaitRefunds(reducedUnpaid, "REFUNDED");
+            shop.awaitRefunds(adjustedUnpaid, "REFUNDED");
             shop.awaitRefunds(ended, "REFUNDED");
-            for (var order : List.of(reducedUnpaid, ended, ofFormerCustomer)) {
+            for (var order : List.of(adjustedUnpaid, ended, ofFormerCustomer)) {
                 move(
                         "customer_order set vat_percent = 10, placed_at",
                         "id",
@@ -276,7 +276,7 @@ class SpreadsheetsIT {
                         "2006-01-31T13:00:00Z");
                 // The audits of other tests would find an old adjustment that is still due.
                 move(
-                        "order_reduction set due_at = null, requested_at",
+                        "order_adjustment set due_at = null, requested_at",
                         "order_id",
                         order,
                         "2006-01-31T13:30:00Z");
@@ -322,7 +322,7 @@ class SpreadsheetsIT {
             shop.awaitRefunds(
                     order, Collections.nCopies(refunds, "REFUNDED").toArray(String[]::new));
         }
-        jdbc.sql("update order_reduction set due_at = null where order_id = ?")
+        jdbc.sql("update order_adjustment set due_at = null where order_id = ?")
                 .param(order.value())
                 .update();
         move("customer_order set vat_percent = 10, placed_at", "id", order, "2008-01-10T03:00:00Z");

@@ -35,7 +35,7 @@ class PaidOrderTest {
 
     @Test
     void a_refunded_bottle_was_paid_with_its_share_of_the_coupon_and_goes_back_with_it() {
-        reduced(270, bill(30, a(2, 60), b(1, 20)), bill(30, a(1, 30), b(1, 20)));
+        adjusted(270, bill(30, a(2, 60), b(1, 20)), bill(30, a(1, 30), b(1, 20)));
         returned(Kind.REFUND, 270);
 
         assertThat(bookings(750, 30, a(1, 30), b(1, 20)))
@@ -44,16 +44,16 @@ class PaidOrderTest {
 
     @Test
     void a_refund_that_the_provider_has_not_made_does_not_count() {
-        reduced(300, bill(0, a(2, 0)), bill(0, a(1, 0)));
+        adjusted(300, bill(0, a(2, 0)), bill(0, a(1, 0)));
 
         assertThat(bookings(600, 0, a(1, 0))).containsExactly("PAYMENT A 2 600");
     }
 
     @Test
     void a_refund_of_an_amount_lowers_only_what_it_was_for() {
-        reduced(50, bill(50, a(1, 0), b(1, 0)), bill(50, a(1, 0), b(1, 50)));
+        adjusted(50, bill(50, a(1, 0), b(1, 0)), bill(50, a(1, 0), b(1, 50)));
         returned(Kind.REFUND, 50);
-        reduced(50, bill(50, a(1, 0), b(1, 50)), bill(0, a(1, 0), b(1, 50)));
+        adjusted(50, bill(50, a(1, 0), b(1, 50)), bill(0, a(1, 0), b(1, 50)));
         returned(Kind.REFUND, 50);
 
         assertThat(bookings(550, 0, a(1, 0), b(1, 50)))
@@ -65,7 +65,7 @@ class PaidOrderTest {
 
     @Test
     void what_the_shop_retains_of_a_returned_bottle_stays_with_its_wine() {
-        reduced(260, bill(0, a(1, 0), b(1, 0)), bill(0, a(0, 0), b(1, 0)));
+        adjusted(260, bill(0, a(1, 0), b(1, 0)), bill(0, a(0, 0), b(1, 0)));
         returned(Kind.REFUND, 260);
 
         assertThat(bookings(500, 0, a(0, 0), b(1, 0)))
@@ -75,7 +75,7 @@ class PaidOrderTest {
     @Test
     void the_rest_pays_for_the_free_delivery_and_the_coupon_that_it_has_lost() {
 
-        reduced(220, bill(0, a(1, 30), b(1, 20)), bill(30, a(0, 0), b(1, 0)));
+        adjusted(220, bill(0, a(1, 30), b(1, 20)), bill(30, a(0, 0), b(1, 0)));
         returned(Kind.REFUND, 220);
 
         assertThat(bookings(450, 30, a(0, 0), b(1, 0)))
@@ -85,7 +85,7 @@ class PaidOrderTest {
 
     @Test
     void a_lost_coupon_is_not_taken_for_a_delivery_that_was_paid_from_the_start() {
-        reduced(250, bill(30, a(1, 30), b(1, 20)), bill(30, a(0, 0), b(1, 0)));
+        adjusted(250, bill(30, a(1, 30), b(1, 20)), bill(30, a(0, 0), b(1, 0)));
         returned(Kind.REFUND, 250);
 
         assertThat(bookings(480, 30, a(0, 0), b(1, 0)))
@@ -96,7 +96,7 @@ class PaidOrderTest {
     @Test
     void the_last_refund_of_a_cancelled_order_may_be_confirmed_before_an_earlier_one() {
         isEnded = true;
-        reduced(300, bill(30, a(1, 0), b(1, 0)), bill(30, a(0, 0), b(1, 0)));
+        adjusted(300, bill(30, a(1, 0), b(1, 0)), bill(30, a(0, 0), b(1, 0)));
         returned(Kind.REFUND, 230);
         returned(Kind.REFUND, 300);
 
@@ -110,7 +110,7 @@ class PaidOrderTest {
     @Test
     void a_refund_that_ends_the_order_does_not_double_the_lines_that_the_order_keeps() {
         isEnded = true;
-        reduced(600, bill(0, a(2, 0)), bill(0, a(0, 0)));
+        adjusted(600, bill(0, a(2, 0)), bill(0, a(0, 0)));
         returned(Kind.REFUND, 600);
 
         assertThat(bookings(600, 0, a(2, 0)))
@@ -119,7 +119,7 @@ class PaidOrderTest {
 
     @Test
     void a_refund_that_comes_back_and_is_paid_by_staff_counts_once() {
-        reduced(200, bill(0, a(1, 0), b(1, 0)), bill(0, a(1, 0), b(0, 0)));
+        adjusted(200, bill(0, a(1, 0), b(1, 0)), bill(0, a(1, 0), b(0, 0)));
         returned(Kind.REFUND, 200);
         returned(Kind.REFUND, -200);
         returned(Kind.REFUND_BY_STAFF, 200);
@@ -159,7 +159,7 @@ class PaidOrderTest {
     @Test
     void six_bottles_that_are_refunded_one_by_one_leave_no_vat() {
         for (int kept = 6; kept > 0; kept--) {
-            reduced(39_000, bill(0, at39000(kept)), bill(0, at39000(kept - 1)));
+            adjusted(39_000, bill(0, at39000(kept)), bill(0, at39000(kept - 1)));
             returned(Kind.REFUND, 39_000);
         }
 
@@ -187,7 +187,7 @@ class PaidOrderTest {
     @Test
     void a_refunded_wine_keeps_no_vat_and_its_payment_stays_as_it_was_booked() {
         var payment = order(208, 0, a(1, 196), b(1, 96)).bookings().getFirst();
-        reduced(104, bill(0, a(1, 196), b(1, 96)), bill(0, a(0, 0), b(1, 96)));
+        adjusted(104, bill(0, a(1, 196), b(1, 96)), bill(0, a(0, 0), b(1, 96)));
         returned(Kind.REFUND, 104);
 
         var bookings = order(208, 0, a(0, 0), b(1, 96)).bookings();
@@ -205,7 +205,7 @@ class PaidOrderTest {
         var cancelled = bookings(300, 0, a(1, 0));
 
         keptForBox = 0;
-        reduced(30, bill(30, a(0, 0)), bill(0, a(0, 0)));
+        adjusted(30, bill(30, a(0, 0)), bill(0, a(0, 0)));
         returned(Kind.REFUND, 30);
 
         assertThat(cancelled).containsExactly("PAYMENT A 1 300", "REFUND A -1 -300, DELIVERY 0 30");
@@ -222,19 +222,19 @@ class PaidOrderTest {
         var cancelled = order(300, 0, a(1, 0)).bookings();
 
         keptForBox = 0;
-        reduced(150, bill(150, a(0, 0)), bill(0, a(0, 0)));
+        adjusted(150, bill(150, a(0, 0)), bill(0, a(0, 0)));
 
         assertThat(order(300, 0, a(1, 0)).bookings()).isEqualTo(cancelled);
     }
 
     @Test
     void a_new_destination_rebooks_what_is_kept_and_leaves_the_earlier_bookings() {
-        reduced(300, bill(0, a(3, 0)), bill(0, a(2, 0)));
+        adjusted(300, bill(0, a(3, 0)), bill(0, a(2, 0)));
         returned(Kind.REFUND, 300);
         var before = order(900, 0, a(2, 0)).bookings();
 
         movedTo(new Destination("DE", BigDecimal.valueOf(20), true, false), true);
-        reduced(300, bill(0, a(2, 0)), bill(0, a(1, 0)));
+        adjusted(300, bill(0, a(2, 0)), bill(0, a(1, 0)));
         returned(Kind.REFUND, 300);
         movedTo(new Destination("JP", BigDecimal.ZERO, true, true), true);
         var after = order(900, 0, a(1, 0)).bookings();
@@ -320,7 +320,7 @@ class PaidOrderTest {
                 deliveryCost);
     }
 
-    private void reduced(long amount, Bill before, Bill after) {
+    private void adjusted(long amount, Bill before, Bill after) {
         adjustments.add(new Adjusted(before, after, amount));
     }
 

@@ -12,8 +12,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.AdjustedLine;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -61,7 +61,7 @@ class WithdrawalIT {
         assertThat(cellar.post(receipt, RESTOCK).text("status")).isEqualTo("REFUNDED");
         assertThat(cellar.post(receipt, RESTOCK).text("status")).isEqualTo("REFUNDED");
         assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(19_750);
-        assertThat(shop.saga.await(order, OrderReduced.class).left().getLast().writtenOff())
+        assertThat(shop.saga.await(order, OrderAdjusted.class).left().getLast().writtenOff())
                 .isZero();
 
         // A bottle of the other wine was corked.
@@ -91,9 +91,9 @@ class WithdrawalIT {
         shop.admin.post("/api/withdrawals/" + withdrawal + "/receipt", RESTOCK).expect(200);
 
         assertThat(awaited()).doesNotContain(withdrawal);
-        var restocked = shop.saga.await(2, order, OrderReduced.class).getLast();
+        var restocked = shop.saga.await(2, order, OrderAdjusted.class).getLast();
         shop.saga.settleStock(restocked);
-        assertThat(restocked.left().getFirst()).isEqualTo(new ReducedLine(ALMAVIVA, 1, 0));
+        assertThat(restocked.left().getFirst()).isEqualTo(new AdjustedLine(ALMAVIVA, 1, 0));
         shop.awaitRefunds(order, "REFUNDED");
         assertThat(provider.booksOf(order).returned()).isEqualTo(29_625);
         assertThat(shop.brokenChecks()).isEmpty();
@@ -169,7 +169,7 @@ class WithdrawalIT {
         assertThat(shop.saga.await(order, OrderRefunded.class))
                 .extracting(OrderRefunded::amount, OrderRefunded::repriced)
                 .containsExactly(70_000L, null);
-        assertThat(shop.saga.await(order, OrderReduced.class).promoCodeLapsed()).isFalse();
+        assertThat(shop.saga.await(order, OrderAdjusted.class).promoCodeLapsed()).isFalse();
         assertThat(shop.get(order).number("/bought/0/quantity")).isEqualTo(3);
         assertThat(shop.get(order).number("/bought/0/refunded")).isEqualTo(1);
         assertThat(shop.brokenChecks()).isEmpty();
@@ -293,7 +293,7 @@ class WithdrawalIT {
         long total = shop.get(order).number("total");
         shop.saga.settleStock(
                 shop.saga.await(
-                        OrderReduced.class,
+                        OrderAdjusted.class,
                         it -> it.orderId().equals(order) && it.total() == total));
     }
 

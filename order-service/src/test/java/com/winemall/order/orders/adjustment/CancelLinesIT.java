@@ -10,8 +10,8 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.AdjustedLine;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
@@ -45,15 +45,15 @@ class CancelLinesIT {
     void a_line_cancelled_before_the_payment_lowers_the_total() {
         var order = shop.paymentRequested();
 
-        var reduced = cancel(order, BAROLO, 1);
+        var adjusted = cancel(order, BAROLO, 1);
 
-        reduced.expect(202);
-        assertThat(reduced.at("/lines").size()).isEqualTo(1);
-        assertThat(reduced.number("discount")).isEqualTo(750);
-        assertThat(reduced.number("total")).isEqualTo(59_250);
-        var event = shop.saga.await(order, OrderReduced.class);
+        adjusted.expect(202);
+        assertThat(adjusted.at("/lines").size()).isEqualTo(1);
+        assertThat(adjusted.number("discount")).isEqualTo(750);
+        assertThat(adjusted.number("total")).isEqualTo(59_250);
+        var event = shop.saga.await(order, OrderAdjusted.class);
         assertThat(event.left())
-                .containsExactly(new ReducedLine(ALMAVIVA, 2, 0), new ReducedLine(BAROLO, 0, 0));
+                .containsExactly(new AdjustedLine(ALMAVIVA, 2, 0), new AdjustedLine(BAROLO, 0, 0));
         assertThat(event.total()).isEqualTo(59_250);
         assertThat(cancel(order, BAROLO, 1).number("total")).isEqualTo(59_250);
         shop.saga.settleStock(event);
@@ -63,10 +63,10 @@ class CancelLinesIT {
     }
 
     @Test
-    void the_rest_of_a_reduced_order_can_be_cancelled() {
+    void the_rest_of_an_adjusted_order_can_be_cancelled() {
         var order = shop.paid();
         cancel(order, ALMAVIVA, 1);
-        shop.saga.settleStock(shop.saga.await(order, OrderReduced.class));
+        shop.saga.settleStock(shop.saga.await(order, OrderAdjusted.class));
 
         var cancelled =
                 shop.customer.post(
@@ -89,7 +89,7 @@ class CancelLinesIT {
 
         TestClock.RUNNING.advance(OrderTimes.STANDARD.outcomeTimeout());
 
-        var repeated = shop.saga.await(2, order, OrderReduced.class);
+        var repeated = shop.saga.await(2, order, OrderAdjusted.class);
 
         assertThat(repeated.get(1)).isEqualTo(repeated.get(0));
         shop.saga.settleStock(repeated.get(0));
@@ -128,7 +128,7 @@ class CancelLinesIT {
         return jdbc.sql(
                         """
                         select count(*)
-                        from order_reduction
+                        from order_adjustment
                         where order_id = :id and due_at is not null
                         """)
                 .param("id", order.value())

@@ -7,8 +7,8 @@ import static com.winemall.order.Shop.refundOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.ReducedLine;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.AdjustedLine;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -46,15 +46,15 @@ class RefundIT {
         assertThat(refund.text("id")).isNotEmpty();
         assertThat(refund.number("amount")).isEqualTo(19_750);
         assertThat(refund.text("status")).isEqualTo("PENDING");
-        assertThat(shop.saga.await(order, OrderReduced.class).left())
-                .containsExactly(new ReducedLine(ALMAVIVA, 2, 0), new ReducedLine(BAROLO, 0, 1));
+        assertThat(shop.saga.await(order, OrderAdjusted.class).left())
+                .containsExactly(new AdjustedLine(ALMAVIVA, 2, 0), new AdjustedLine(BAROLO, 0, 1));
         var told = shop.saga.await(order, OrderRefunded.class);
         assertThat(told.amount()).isEqualTo(19_750);
         await().untilAsserted(() ->
                 assertThat(shop.get(order, "/refunds").text("/0/status")).isEqualTo("REFUNDED"));
         assertThat(shop.get(order).text("status")).isEqualTo("DELIVERED");
         assertThat(shop.get(order).number("total")).isEqualTo(59_250);
-        shop.saga.settleStock(shop.saga.await(order, OrderReduced.class));
+        shop.saga.settleStock(shop.saga.await(order, OrderAdjusted.class));
         assertThat(shop.brokenChecks()).isEmpty();
     }
 
@@ -71,7 +71,7 @@ class RefundIT {
         assertThat(shop.saga.await(order, OrderRefunded.class).message()).isEqualTo("Sorry");
         assertThat(shop.admin.get("/api/orders/" + order + "/refunds").text("/0/reason"))
                 .isEqualTo("cork");
-        shop.saga.settleStock(shop.saga.await(order, OrderReduced.class));
+        shop.saga.settleStock(shop.saga.await(order, OrderAdjusted.class));
     }
 
     @Test

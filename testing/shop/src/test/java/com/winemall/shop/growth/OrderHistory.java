@@ -132,7 +132,7 @@ final class OrderHistory {
         var service = "order-service";
         var id = Map.of("id", COPY_ID, "due_at", "null");
         copy(service, "refund", ofOrder, REFUNDED, id);
-        copy(service, "order_reduction", ofOrder, REFUNDED, id);
+        copy(service, "order_adjustment", ofOrder, REFUNDED, id);
         copy(service, "returned_money", ofOrder, REFUNDED, Map.of());
         execute(
                 service,

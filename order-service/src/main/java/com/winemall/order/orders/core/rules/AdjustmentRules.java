@@ -310,7 +310,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                 adjustment.with(
                         adjustment.stockSettledAt(), isSettled ? null : batch.askAgainAt()));
         if (!isSettled) {
-            batch.publish(OrderEvents.reduced(order, adjustment));
+            batch.publish(OrderEvents.adjusted(order, adjustment));
         }
     }
 

@@ -2,13 +2,13 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
@@ -147,17 +147,17 @@ final class OrderEvents {
     }
 
     /// @param order the order, which may be newer than the adjustment
-    static OrderEvent reduced(Order order, Adjustment adjustment) {
+    static OrderEvent adjusted(Order order, Adjustment adjustment) {
         var left =
                 order.lines().stream()
                         .map(it ->
-                                new ReducedLine(
+                                new AdjustedLine(
                                         it.productId(),
                                         it.quantity(),
                                         it.writtenOff(),
                                         it.packSize()))
                         .toList();
-        return new OrderReduced(
+        return new OrderAdjusted(
                 order.id(),
                 adjustment.orderVersion(),
                 order.customerId(),

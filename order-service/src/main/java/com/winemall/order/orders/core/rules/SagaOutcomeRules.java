@@ -6,7 +6,7 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Bill;
@@ -40,8 +40,8 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
             case OrderStockCommitted committed when isNew -> stockCommitted(committed);
             case OrderCanceled canceled when isNew -> canceled(canceled);
             // An adjustment does not change the saga's version.
-            case OrderStockReduced reduced ->
-                    new AdjustmentRules(order, batch).stockSettled(reduced.orderVersion());
+            case OrderStockAdjusted adjusted ->
+                    new AdjustmentRules(order, batch).stockSettled(adjusted.orderVersion());
             case OrderBackordered _,
                     OrderCompleted _,
                     OrderStockCommitted _,

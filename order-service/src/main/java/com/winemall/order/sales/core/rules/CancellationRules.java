@@ -40,7 +40,7 @@ public record CancellationRules(LockedSale sale) {
         sale.closing().reconsiderKeptUnits();
     }
 
-    /// Refunds and stock follow as for any cancelled or reduced order.
+    /// Refunds and stock follow as for any cancelled or adjusted order.
     SaleCancellation nextStepOf(SaleCancellation running) {
         var later = sale.now.plus(SaleTimes.RETURN_INTERVAL);
         var orders = sale.records.cancellableOrders(ORDERS_PER_STEP);

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WithdrawalReason;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.pricing.AmountFor;
 import java.util.List;
@@ -34,8 +34,8 @@ class LapsingTermsTest {
 
         it.cancel(BY_CUSTOMER, BAROLO, 1);
 
-        assertThat(it.event(OrderReduced.class))
-                .extracting(OrderReduced::total, OrderReduced::repriced, OrderReduced::promoCodeLapsed)
+        assertThat(it.event(OrderAdjusted.class))
+                .extracting(OrderAdjusted::total, OrderAdjusted::repriced, OrderAdjusted::promoCodeLapsed)
                 .containsExactly(33_000L, 12_000L, true);
         assertThat(it.paying().payment.amount()).isEqualTo(33_000);
     }
@@ -44,8 +44,8 @@ class LapsingTermsTest {
     void the_terms_stay_while_the_rest_reaches_the_minimums() {
         it.cancel(BY_CUSTOMER, ALMAVIVA, 1);
 
-        assertThat(it.event(OrderReduced.class))
-                .extracting(OrderReduced::total, OrderReduced::repriced, OrderReduced::promoCodeLapsed)
+        assertThat(it.event(OrderAdjusted.class))
+                .extracting(OrderAdjusted::total, OrderAdjusted::repriced, OrderAdjusted::promoCodeLapsed)
                 .containsExactly(210_000L, null, false);
     }
 
@@ -115,8 +115,8 @@ class LapsingTermsTest {
         barely.receive(barely.announce(ALMAVIVA, 1), null, 0, true);
 
         assertThat(barely.refunds).isEmpty();
-        assertThat(barely.event(OrderReduced.class))
-                .extracting(OrderReduced::total, OrderReduced::promoCodeLapsed)
+        assertThat(barely.event(OrderAdjusted.class))
+                .extracting(OrderAdjusted::total, OrderAdjusted::promoCodeLapsed)
                 .containsExactly(217_000L, false);
     }
 

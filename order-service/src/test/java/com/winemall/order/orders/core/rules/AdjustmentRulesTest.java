@@ -15,13 +15,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder.Outcome;
@@ -60,8 +60,8 @@ class AdjustmentRulesTest {
 
         assertThat(cancel(it, THE_BAROLO)).isInstanceOf(Outcome.Adjusted.class);
 
-        assertThat(it.event(OrderReduced.class).left())
-                .containsExactly(new ReducedLine(ALMAVIVA, 2, 0), new ReducedLine(BAROLO, 0, 0));
+        assertThat(it.event(OrderAdjusted.class).left())
+                .containsExactly(new AdjustedLine(ALMAVIVA, 2, 0), new AdjustedLine(BAROLO, 0, 0));
         assertThat(it.order.linesLeft()).hasSize(1);
         assertThat(it.refunds).isEmpty();
         assertThat(cancel(it, THE_BAROLO)).isInstanceOf(Outcome.Settled.class);
@@ -164,15 +164,15 @@ class AdjustmentRulesTest {
     void an_adjustment_is_published_until_its_stock_or_that_of_a_later_one_is_settled() {
         var it = anOrder().paymentRequested();
         cancel(it, THE_BAROLO);
-        var first = it.event(OrderReduced.class);
+        var first = it.event(OrderAdjusted.class);
         repeatAt(it, 29).assertUnchanged();
         assertThat(repeatAt(it, 30).batch.events()).containsExactly(first);
         cancel(it, ONE_ALMAVIVA);
         long second = it.order.version();
 
-        it.after(new OrderStockReduced(ID, 2, CUSTOMER, first.version()));
-        assertThat(repeatAt(it, 60).event(OrderReduced.class).version()).isEqualTo(second);
-        it.after(new OrderStockReduced(ID, 2, CUSTOMER, second + 1));
+        it.after(new OrderStockAdjusted(ID, 2, CUSTOMER, first.version()));
+        assertThat(repeatAt(it, 60).event(OrderAdjusted.class).version()).isEqualTo(second);
+        it.after(new OrderStockAdjusted(ID, 2, CUSTOMER, second + 1));
         repeatAt(it, 90).assertUnchanged();
     }
 
@@ -232,8 +232,8 @@ class AdjustmentRulesTest {
         refund(it, null, false, ONE_ALMAVIVA);
         cancel(it, THE_BAROLO);
 
-        assertThat(it.event(OrderReduced.class).left())
-                .containsExactly(new ReducedLine(ALMAVIVA, 1, 1), new ReducedLine(BAROLO, 0, 0));
+        assertThat(it.event(OrderAdjusted.class).left())
+                .containsExactly(new AdjustedLine(ALMAVIVA, 1, 1), new AdjustedLine(BAROLO, 0, 0));
         assertThat(it.order)
                 .extracting(Order::status, Order::total, order -> order.billing().hasWrittenOff())
                 .containsExactly(OrderStatus.PREPARING, 29_625L, true);

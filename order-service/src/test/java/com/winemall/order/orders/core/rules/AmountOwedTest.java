@@ -17,7 +17,7 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.PurchaseVat;
 import com.winemall.order.orders.core.StoredOrder;
@@ -105,7 +105,7 @@ class AmountOwedTest {
 
         it.receive(it.withdrawals.keySet().iterator().next(), null, 0, false);
 
-        assertThat(it.event(OrderReduced.class).promoCodeLapsed()).isEqualTo(promoCodeLapses);
+        assertThat(it.event(OrderAdjusted.class).promoCodeLapsed()).isEqualTo(promoCodeLapses);
         assertThat(mailOf(it))
                 .extracting(OrderRefunded::amount, OrderRefunded::repriced)
                 .containsExactly(refund, withheld);
@@ -119,7 +119,7 @@ class AmountOwedTest {
         it.then(locked ->
                 locked.adjustments().refund(new AdjustOrder(ONE, 70_000L, "leaks", null, false)));
 
-        assertThat(it.event(OrderReduced.class).promoCodeLapsed()).isFalse();
+        assertThat(it.event(OrderAdjusted.class).promoCodeLapsed()).isFalse();
         assertThat(mailOf(it))
                 .extracting(
                         OrderRefunded::amount, OrderRefunded::repriced, OrderRefunded::deduction)

@@ -9,7 +9,7 @@ import static com.winemall.order.orders.core.StoredOrder.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderUpdated;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
@@ -45,7 +45,7 @@ class OrderBatchTest {
     void a_customer_with_minutes_to_pay_online_gets_no_new_request() {
         stored.paymentRequested().cancel(BY_STAFF, BAROLO, 1);
 
-        assertThat(stored.batch.events()).hasExactlyElementsOfTypes(OrderReduced.class);
+        assertThat(stored.batch.events()).hasExactlyElementsOfTypes(OrderAdjusted.class);
     }
 
     @Test

@@ -14,9 +14,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.WithdrawalReason;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
@@ -40,8 +40,8 @@ class WithdrawalRulesTest {
             a_bottle_that_the_office_has_refunded_and_restocked_is_not_refunded_or_restocked_by_its_receipt() {
         var withdrawal = it.announce(BAROLO, 1);
         it.refund(BAROLO, 1, true);
-        assertThat(it.event(OrderReduced.class).left())
-                .containsExactly(new ReducedLine(BAROLO, 2, 0));
+        assertThat(it.event(OrderAdjusted.class).left())
+                .containsExactly(new AdjustedLine(BAROLO, 2, 0));
 
         assertThat(it.receive(withdrawal, null, 0, true)).isInstanceOf(Outcome.Done.class);
 
@@ -53,15 +53,15 @@ class WithdrawalRulesTest {
     void a_bottle_that_was_refunded_in_advance_is_restocked_when_it_has_come_back() {
         var withdrawal = it.announce(BAROLO, 1);
         it.refund(BAROLO, 1, false);
-        assertThat(it.event(OrderReduced.class).left())
-                .containsExactly(new ReducedLine(BAROLO, 2, 1));
+        assertThat(it.event(OrderAdjusted.class).left())
+                .containsExactly(new AdjustedLine(BAROLO, 2, 1));
         assertThat(it.withdrawals.get(withdrawal).awaitsBottles()).isTrue();
 
         it.receive(withdrawal, null, 0, true);
 
-        assertThat(it.event(OrderReduced.class))
-                .extracting(OrderReduced::removed, OrderReduced::left)
-                .containsExactly(List.of(), List.of(new ReducedLine(BAROLO, 2, 0)));
+        assertThat(it.event(OrderAdjusted.class))
+                .extracting(OrderAdjusted::removed, OrderAdjusted::left)
+                .containsExactly(List.of(), List.of(new AdjustedLine(BAROLO, 2, 0)));
         assertThat(it.payment.refunded()).isEqualTo(100_000);
         assertThat(it.withdrawals.get(withdrawal).awaitsBottles()).isFalse();
     }
@@ -88,8 +88,8 @@ class WithdrawalRulesTest {
         assertThat(refundOthers(1)).isInstanceOf(AdjustOrder.Outcome.Adjusted.class);
         it.receive(withdrawal, null, 0, true);
 
-        assertThat(it.event(OrderReduced.class).left())
-                .containsExactly(new ReducedLine(BAROLO, 0, 1));
+        assertThat(it.event(OrderAdjusted.class).left())
+                .containsExactly(new AdjustedLine(BAROLO, 0, 1));
         assertThat(it.payment.rest()).isZero();
     }
 

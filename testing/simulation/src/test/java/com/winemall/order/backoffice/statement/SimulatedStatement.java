@@ -47,7 +47,7 @@ public final class SimulatedStatement {
             List<ReturnedMoney> ledger,
             List<DestinationChange> changes) {
         var paidAt = payment.capturedAt();
-        var reduced =
+        var adjusted =
                 adjustments.stream()
                         .filter(it -> !it.requestedAt().isBefore(paidAt) || it.amount() > 0)
                         .map(it -> new PaidOrder.Adjusted(it.before(), it.after(), it.amount()))
@@ -72,7 +72,7 @@ public final class SimulatedStatement {
                         paid,
                         null,
                         payment.method(),
-                        reduced,
+                        adjusted,
                         entries(returned, changes))
                 .bookings();
     }

@@ -4,11 +4,11 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
-import com.winemall.contracts.reply.StockReply.StockReduced;
+import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import java.time.Instant;
 import java.util.List;
 
@@ -17,15 +17,15 @@ import java.util.List;
 /// order-service resends its event until it gets the reply.
 ///
 /// If the order falls below its coupon's minimum subtotal, the coupon is returned too.
-final class StockReductions {
+final class HoldAdjustments {
 
-    static final String STEP = "reduce-stock";
+    static final String STEP = "adjust-hold";
 
     private static final String COUPON_STEP = "return-lapsed-coupon";
 
-    private StockReductions() {}
+    private HoldAdjustments() {}
 
-    static Decision requested(Saga saga, OrderReduced event, Instant now) {
+    static Decision requested(Saga saga, OrderAdjusted event, Instant now) {
         // A paused saga sends no commands. order-service resends the event, so they go out after
         // the saga resumes.
         return relayed(
@@ -34,15 +34,15 @@ final class StockReductions {
                 LogEntry.of(LogEntry.Kind.ORDER, saga, STEP, null, event, now));
     }
 
-    private static List<Message> commands(Saga saga, OrderReduced event) {
+    private static List<Message> commands(Saga saga, OrderAdjusted event) {
         var id = new CommandId(saga.orderId() + "/" + STEP + "/" + event.version());
-        var reduce = new ReduceStock(id, saga.orderId(), event.version(), event.left());
+        var adjust = new AdjustHold(id, saga.orderId(), event.version(), event.left());
         var coupon = saga.order().promoCode();
         return coupon == null || !event.promoCodeLapsed()
-                ? List.of(reduce)
+                ? List.of(adjust)
                 : List.of(
                         new ReturnCoupon(couponCommandId(saga.orderId()), saga.orderId(), coupon),
-                        reduce);
+                        adjust);
     }
 
     private static CommandId couponCommandId(OrderId order) {
@@ -61,9 +61,9 @@ final class StockReductions {
                 LogEntry.of(LogEntry.Kind.REPLY, saga, COUPON_STEP, reply.commandId(), reply, now));
     }
 
-    static Decision confirmed(Saga saga, StockReduced reply, Instant now) {
+    static Decision confirmed(Saga saga, HoldAdjusted reply, Instant now) {
         var outcome =
-                new OrderStockReduced(
+                new OrderStockAdjusted(
                         saga.orderId(),
                         saga.version(),
                         saga.order().customerId(),

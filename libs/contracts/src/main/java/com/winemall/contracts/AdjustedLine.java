@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// @param writtenOff the removed units that are not restocked, or not until they are returned
 /// @param packSize the bottles in one unit; absent for single bottles
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ReducedLine(
+public record AdjustedLine(
         ProductId productId, int quantity, int writtenOff, @Nullable Integer packSize) {
 
     /// Creates a line of single bottles.
-    public ReducedLine(ProductId productId, int quantity, int writtenOff) {
+    public AdjustedLine(ProductId productId, int quantity, int writtenOff) {
         this(productId, quantity, writtenOff, null);
     }
 

@@ -14,56 +14,56 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.contracts.reply.StockReply.StockReduced;
+import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaMessage.ReplyReceived;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class StockReductionsTest {
+class HoldAdjustmentsTest {
 
-    private static final List<ReducedLine> LEFT = List.of(new ReducedLine(WINE, 1, 0));
+    private static final List<AdjustedLine> LEFT = List.of(new AdjustedLine(WINE, 1, 0));
 
     private final Decider decider = new Decider(TIMES, new ChargeSettings(100));
     private final OrderPlaced order = anOrder();
-    private final CommandId id = new CommandId(order.orderId() + "/reduce-stock/6");
+    private final CommandId id = new CommandId(order.orderId() + "/adjust-hold/6");
 
     @Test
-    void a_reduction_is_passed_on_and_leaves_the_saga_as_it_is() {
+    void an_adjustment_is_passed_on_and_leaves_the_saga_as_it_is() {
         var paid = paid();
 
-        var decision = event(paid, reduced());
+        var decision = event(paid, adjusted());
 
         assertThat(decision.messages())
-                .containsExactly(new ReduceStock(id, order.orderId(), 6, LEFT));
+                .containsExactly(new AdjustHold(id, order.orderId(), 6, LEFT));
         assertThat(decision.saga()).isEqualTo(paid);
-        assertThat(event(paid, reduced()).messages()).isEqualTo(decision.messages());
+        assertThat(event(paid, adjusted()).messages()).isEqualTo(decision.messages());
     }
 
     @Test
     void the_reply_is_passed_back() {
         var paid = paid();
 
-        var decision = reply(paid, new StockReduced(id, order.orderId(), 6));
+        var decision = reply(paid, new HoldAdjusted(id, order.orderId(), 6));
 
         assertThat(decision.messages())
                 .containsExactly(
-                        new OrderStockReduced(
+                        new OrderStockAdjusted(
                                 order.orderId(), paid.version(), order.customerId(), 6));
         assertThat(decision.saga()).isEqualTo(paid);
     }
@@ -88,11 +88,11 @@ class StockReductionsTest {
                         OrderCompleted.class,
                         it -> assertThat(it.promoCodeMinimum()).isEqualTo(50_000));
         var lapsed =
-                new OrderReduced(
+                new OrderAdjusted(
                         order.orderId(),
                         6,
                         order.customerId(),
-                        reduced().removed(),
+                        adjusted().removed(),
                         LEFT,
                         30_000,
                         NOON,
@@ -105,11 +105,11 @@ class StockReductionsTest {
         assertThat(decision.messages())
                 .containsExactly(
                         new ReturnCoupon(returnId, order.orderId(), withCoupon.promoCode()),
-                        new ReduceStock(id, order.orderId(), 6, LEFT));
+                        new AdjustHold(id, order.orderId(), 6, LEFT));
         var returned = reply(completed.saga(), new CouponReturned(returnId, order.orderId()));
         assertThat(returned.saga()).isEqualTo(completed.saga());
         assertThat(returned.verdict()).isEqualTo(Decision.Verdict.RELAYED);
-        assertThat(event(completed.saga(), reduced()).messages()).hasSize(1);
+        assertThat(event(completed.saga(), adjusted()).messages()).hasSize(1);
     }
 
     @Test
@@ -148,8 +148,8 @@ class StockReductionsTest {
                 .saga();
     }
 
-    private OrderReduced reduced() {
-        return new OrderReduced(
+    private OrderAdjusted adjusted() {
+        return new OrderAdjusted(
                 order.orderId(),
                 6,
                 order.customerId(),

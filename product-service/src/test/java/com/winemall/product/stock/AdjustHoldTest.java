@@ -6,15 +6,15 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.StockCommand;
-import com.winemall.contracts.product.StockCommand.ReduceStock;
+import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
-import com.winemall.contracts.reply.StockReply.StockReduced;
+import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.product.stock.StockMovement.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// An order that gives up a part of its units and goes on with the rest.
-class ReduceStockTest {
+class AdjustHoldTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final ProductId ALMAVIVA = new ProductId(new UUID(0, 1));
@@ -43,9 +43,9 @@ class ReduceStockTest {
 
     @Test
     void units_cancelled_before_the_payment_are_for_sale_at_once() {
-        var reply = handle(reduce(4, left(ALMAVIVA, 2, 0), left(BAROLO, 0, 0)));
+        var reply = handle(adjust(4, left(ALMAVIVA, 2, 0), left(BAROLO, 0, 0)));
 
-        assertThat(reply).isEqualTo(new StockReduced(id(4), ORDER, 4));
+        assertThat(reply).isEqualTo(new HoldAdjusted(id(4), ORDER, 4));
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(3);
         assertThat(stocks.stock(BAROLO).available()).isEqualTo(1);
         assertThat(handle(Asked.commit(ORDER, LINES))).isInstanceOf(StockCommitted.class);
@@ -54,9 +54,9 @@ class ReduceStockTest {
     }
 
     @Test
-    void a_reduced_order_can_have_more_time_to_pay() {
+    void an_adjusted_order_can_have_more_time_to_pay() {
         var later = NOON.plus(Duration.ofHours(1));
-        handle(reduce(4, left(BAROLO, 0, 0)));
+        handle(adjust(4, left(BAROLO, 0, 0)));
 
         var replies =
                 stocks.inOneTransaction(
@@ -67,11 +67,11 @@ class ReduceStockTest {
     }
 
     @Test
-    void a_reduction_delivered_twice_gives_the_units_back_once() {
+    void an_adjustment_delivered_twice_gives_the_units_back_once() {
         handle(Asked.commit(ORDER, LINES));
 
-        handle(reduce(6, left(ALMAVIVA, 2, 0)));
-        handle(reduce(6, left(ALMAVIVA, 2, 0)));
+        handle(adjust(6, left(ALMAVIVA, 2, 0)));
+        handle(adjust(6, left(ALMAVIVA, 2, 0)));
 
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(3);
         assertThat(stocks.movements())
@@ -79,33 +79,33 @@ class ReduceStockTest {
     }
 
     @Test
-    void reductions_have_the_same_result_in_any_order() {
+    void adjustments_have_the_same_result_in_any_order() {
         handle(Asked.commit(ORDER, LINES));
 
-        handle(reduce(7, left(ALMAVIVA, 1, 1)));
-        handle(reduce(6, left(ALMAVIVA, 2, 0)));
+        handle(adjust(7, left(ALMAVIVA, 1, 1)));
+        handle(adjust(6, left(ALMAVIVA, 2, 0)));
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(3);
     }
 
     @Test
-    void a_reduction_from_before_the_payment_may_arrive_after_it() {
+    void an_adjustment_from_before_the_payment_may_arrive_after_it() {
         handle(Asked.commit(ORDER, LINES));
 
-        handle(reduce(4, left(ALMAVIVA, 1, 0), left(BAROLO, 0, 0)));
+        handle(adjust(4, left(ALMAVIVA, 1, 0), left(BAROLO, 0, 0)));
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(4);
         assertThat(stocks.stock(BAROLO).onHand()).isEqualTo(1);
     }
 
     @Test
-    void the_end_of_a_reduced_order_returns_only_its_remaining_units() {
+    void the_end_of_an_adjusted_order_returns_only_its_remaining_units() {
         handle(Asked.commit(ORDER, LINES));
-        handle(reduce(6, left(ALMAVIVA, 2, 0)));
-        handle(reduce(7, left(ALMAVIVA, 1, 1)));
+        handle(adjust(6, left(ALMAVIVA, 2, 0)));
+        handle(adjust(7, left(ALMAVIVA, 1, 1)));
 
         handle(Asked.takeBack(ORDER, LINES));
-        handle(reduce(7, left(ALMAVIVA, 1, 1)));
+        handle(adjust(7, left(ALMAVIVA, 1, 1)));
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(4);
         assertThat(stocks.stock(BAROLO).onHand()).isEqualTo(1);
@@ -121,7 +121,7 @@ class ReduceStockTest {
                         ORDER,
                         List.of(LINES),
                         List.of(new OrderLine(ALMAVIVA, 1))));
-        handle(reduce(6, left(ALMAVIVA, 2, 1)));
+        handle(adjust(6, left(ALMAVIVA, 2, 1)));
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(4);
     }
@@ -138,7 +138,7 @@ class ReduceStockTest {
         handle(Asked.reserve(order, sale, line));
         handle(Asked.commit(order, line));
 
-        handle(new ReduceStock(id(6), order, 6, List.of(left(ALMAVIVA, 1, 0))));
+        handle(new AdjustHold(id(6), order, 6, List.of(left(ALMAVIVA, 1, 0))));
 
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(1);
         assertThat(stocks.stock(ALMAVIVA).available()).isZero();
@@ -156,10 +156,10 @@ class ReduceStockTest {
         handle(Asked.reserveOrBackorder(third, null, until, new OrderLine(ALMAVIVA, 1)));
         assertThat(stocks.stock(ALMAVIVA).lastSequence()).isEqualTo(3);
 
-        handle(reduce(4, left(ALMAVIVA, 2, 0)));
+        handle(adjust(4, left(ALMAVIVA, 2, 0)));
         assertThat(served()).containsExactly(first);
         handle(Asked.commit(ORDER, LINES));
-        handle(reduce(6, left(ALMAVIVA, 1, 0)));
+        handle(adjust(6, left(ALMAVIVA, 1, 0)));
         assertThat(served()).containsExactly(first, second);
         handle(Asked.takeBack(ORDER, LINES));
         assertThat(served()).containsExactly(first, second, third);
@@ -168,12 +168,12 @@ class ReduceStockTest {
     @Test
     void a_unit_that_was_written_off_is_restocked_once_when_it_comes_back() {
         handle(Asked.commit(ORDER, LINES));
-        handle(reduce(6, left(ALMAVIVA, 2, 1)));
+        handle(adjust(6, left(ALMAVIVA, 2, 1)));
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(2);
 
-        handle(reduce(7, left(ALMAVIVA, 2, 0)));
-        handle(reduce(6, left(ALMAVIVA, 2, 1)));
-        handle(reduce(7, left(ALMAVIVA, 2, 0)));
+        handle(adjust(7, left(ALMAVIVA, 2, 0)));
+        handle(adjust(6, left(ALMAVIVA, 2, 1)));
+        handle(adjust(7, left(ALMAVIVA, 2, 0)));
 
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(3);
         handle(Asked.takeBack(ORDER, LINES));
@@ -202,15 +202,15 @@ class ReduceStockTest {
         return stocks.inOneTransaction(NOON, batch -> List.of(batch.handle(command))).getFirst();
     }
 
-    private static ReduceStock reduce(long version, ReducedLine... left) {
-        return new ReduceStock(id(version), ORDER, version, List.of(left));
+    private static AdjustHold adjust(long version, AdjustedLine... left) {
+        return new AdjustHold(id(version), ORDER, version, List.of(left));
     }
 
-    private static ReducedLine left(ProductId wine, int quantity, int writtenOff) {
-        return new ReducedLine(wine, quantity, writtenOff);
+    private static AdjustedLine left(ProductId wine, int quantity, int writtenOff) {
+        return new AdjustedLine(wine, quantity, writtenOff);
     }
 
     private static CommandId id(long version) {
-        return new CommandId(ORDER + "/reduce-stock/" + version);
+        return new CommandId(ORDER + "/adjust-hold/" + version);
     }
 }
