@@ -5655,7 +5655,7 @@ components:
               en: 샤또 마고 2015
             quantity: 60
             attempts: 5
-            lastError: "503 from the factory"
+            lastError: "503 from the supplier"
             stockManagerEmail: stock@winemall.example
             at: "2026-01-02T03:04:05.006007Z"
         - name: bare
@@ -5667,7 +5667,7 @@ components:
               en: 샤또 마고 2015
             quantity: 60
             attempts: 5
-            lastError: "503 from the factory"
+            lastError: "503 from the supplier"
             at: "2026-01-02T03:04:05.006007Z"
         - name: titled
           payload:
@@ -5679,7 +5679,7 @@ components:
               ko: 샤또 마고 2015
             quantity: 60
             attempts: 5
-            lastError: "503 from the factory"
+            lastError: "503 from the supplier"
             at: "2026-01-02T03:04:05.006007Z"
     AdSuspensionRequested:
       name: AdSuspensionRequested

@@ -6062,7 +6062,7 @@ paths:
       - 422 IDEMPOTENCY_KEY_REUSED
       x-roles:
       - ADMIN
-  /api/factory/deliveries:
+  /api/supplier/deliveries:
     post:
       description: |-
         Each `deliveryId` is counted only once. The quantity is 1 to 1,000,000.
@@ -11706,11 +11706,11 @@ paths:
   /api/products/{id}:
     delete:
       description: |-
-        Deletes the product with its stock and ledger. It must never have been ordered and must not be in a sale. Returns `PRODUCT_AT_FACTORY` if it was requested from or delivered by the supplier.
+        Deletes the product with its stock and ledger. It must never have been ordered and must not be in a sale. Returns `PRODUCT_AT_SUPPLIER` if it was requested from or delivered by the supplier.
 
         **Roles:** `ADMIN`.
 
-        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_AT_FACTORY`, `PRODUCT_IN_SALE`, `PRODUCT_ORDERED`.
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_AT_SUPPLIER`, `PRODUCT_IN_SALE`, `PRODUCT_ORDERED`.
       operationId: productDelete
       parameters:
       - description: The product ID.
@@ -11730,7 +11730,7 @@ paths:
       - Product
       x-problem-codes:
       - 404 PRODUCT_NOT_FOUND
-      - 409 PRODUCT_AT_FACTORY
+      - 409 PRODUCT_AT_SUPPLIER
       - 409 PRODUCT_IN_SALE
       - 409 PRODUCT_ORDERED
       x-roles:

@@ -179,13 +179,13 @@ services:
       - --data=/data
       - --listen=0.0.0.0
       - --mailbox-port=8025
-      - --factory-port=8090
-      - --deliveries-to=http://gateway:8080/api/factory/deliveries
+      - --supplier-port=8090
+      - --deliveries-to=http://gateway:8080/api/supplier/deliveries
       - --payments-port=8091
       - --notifications-to=http://gateway:8080/api/payments/notifications
     ports:
       - ${WINEMALL_MAILBOX_AT:-127.0.0.1:8025}:8025
-      - ${WINEMALL_FACTORY_AT:-127.0.0.1:8090}:8090
+      - ${WINEMALL_SUPPLIER_AT:-127.0.0.1:8090}:8090
       - ${WINEMALL_PAYMENTS_AT:-127.0.0.1:8091}:8091
     environment:
       WINEMALL_REPLENISHMENT_DELIVERIES_SECRET:

@@ -360,9 +360,9 @@ groups:
         annotations:
           summary: "{{ $value }} expired stock holds have not been removed"
           runbook_url: docs/runbook.md#expired-stock-holds
-      - alert: FactorySilent
+      - alert: SupplierSilent
         # Requests are retried for longer than this.
-        expr: max(max_over_time(resilience4j_circuitbreaker_state{name="factory",state="open"}[1m])) == 1
+        expr: max(max_over_time(resilience4j_circuitbreaker_state{name="supplier",state="open"}[1m])) == 1
         for: 10m
         labels:
           severity: warning

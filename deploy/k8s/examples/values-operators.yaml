@@ -34,7 +34,7 @@ settings:
   WINEMALL_ADMIN_EMAIL: admin@example.com
   WINEMALL_LIMITS_TRUSTEDPROXIES: 10.0.0.0/8
   WINEMALL_PAYMENTS_STRIPE_PUBLISHABLEKEY: pk_test_example
-  WINEMALL_REPLENISHMENT_FACTORY_URL: https://factory.example.com
+  WINEMALL_REPLENISHMENT_SUPPLIER_URL: https://supplier.example.com
   WINEMALL_MAIL_FROM: shop@example.com
   WINEMALL_MAIL_SES_REGION: ap-northeast-2
   WINEMALL_MAIL_FEEDBACK_TOPICS: arn:aws:sns:ap-northeast-2:000000000000:mails

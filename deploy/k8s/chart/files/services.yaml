@@ -29,7 +29,7 @@ product-service:
   calls: [user-service, order-service]
   secrets: [WINEMALL_SERVICEKEYS, WINEMALL_REPLENISHMENT_DELIVERIES_SECRET]
   providers:
-    - WINEMALL_REPLENISHMENT_FACTORY_URL=.+
+    - WINEMALL_REPLENISHMENT_SUPPLIER_URL=.+
 
 order-service:
   port: 8083

@@ -6,7 +6,7 @@ server:
 winemall:
   database: products
 
-resilience4j.circuitbreaker.instances.factory:
+resilience4j.circuitbreaker.instances.supplier:
   sliding-window-size: 20
   minimum-number-of-calls: 10
   failure-rate-threshold: 60

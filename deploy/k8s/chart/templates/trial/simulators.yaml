@@ -9,7 +9,7 @@ spec:
   selector: {{ include "winemall.labels" (list "simulators" "trial") }}
   ports:
     - {name: mailbox, port: 8025, targetPort: mailbox, appProtocol: http}
-    - {name: factory, port: 8090, targetPort: factory, appProtocol: http}
+    - {name: supplier, port: 8090, targetPort: supplier, appProtocol: http}
     - {name: payments, port: 8091, targetPort: payments, appProtocol: http}
 ---
 {{ include "winemall.trialServer" (list $shop "simulators" 10001 "1Gi") }}
@@ -20,13 +20,13 @@ spec:
             - --data=/data
             - --listen=0.0.0.0
             - --mailbox-port=8025
-            - --factory-port=8090
-            - --deliveries-to=http://gateway:8080/api/factory/deliveries
+            - --supplier-port=8090
+            - --deliveries-to=http://gateway:8080/api/supplier/deliveries
             - --payments-port=8091
             - --notifications-to=http://gateway:8080/api/payments/notifications
           ports:
             - {name: mailbox, containerPort: 8025}
-            - {name: factory, containerPort: 8090}
+            - {name: supplier, containerPort: 8090}
             - {name: payments, containerPort: 8091}
           env:
             {{- range list "WINEMALL_REPLENISHMENT_DELIVERIES_SECRET" "WINEMALL_PAYMENTS_PROVIDER_WEBHOOKSECRET" }}

@@ -510,13 +510,13 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "4 expired stock holds have not been removed"}
 
-  - name: "FactorySilent: the breaker stays open for ten minutes"
+  - name: "SupplierSilent: the breaker stays open for ten minutes"
     interval: 30s
     input_series:
-      - {series: 'resilience4j_circuitbreaker_state{name="factory",state="open"}', values: 1x24}
+      - {series: 'resilience4j_circuitbreaker_state{name="supplier",state="open"}', values: 1x24}
     alert_rule_test:
-      - {alertname: FactorySilent, eval_time: 9m}
-      - alertname: FactorySilent
+      - {alertname: SupplierSilent, eval_time: 9m}
+      - alertname: SupplierSilent
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning}

@@ -367,7 +367,7 @@ export interface paths {
     "/api/sales/{id}/write-offs": {
         post: operations["saleWriteOff"];
     };
-    "/api/factory/deliveries": {
+    "/api/supplier/deliveries": {
         post: operations["deliveryDeliver"];
     };
     "/api/fulfilment": {

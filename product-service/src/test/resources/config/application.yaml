@@ -2,5 +2,5 @@ winemall.replenishment.deliveries.secret: whsec_YSBzZWNyZXQgdGhhdCBpcyBsb25nIGVu
 winemall.photos.private-networks: ["127.0.0.0/8", "::1/128"]
 
 # Tests share it, and some are about a supplier that fails.
-resilience4j.circuitbreaker.instances.factory.minimum-number-of-calls: 1000
-resilience4j.circuitbreaker.instances.factory.sliding-window-size: 1000
+resilience4j.circuitbreaker.instances.supplier.minimum-number-of-calls: 1000
+resilience4j.circuitbreaker.instances.supplier.sliding-window-size: 1000

@@ -55,10 +55,10 @@ feedback-to: http://127.0.0.1:8080/api/ses/notifications
 
 ---
 spring:
-  config.activate.on-profile: factory
-  application.name: factory
-server.port: ${factory-port}
-deliveries-to: http://127.0.0.1:8080/api/factory/deliveries
+  config.activate.on-profile: supplier
+  application.name: supplier
+server.port: ${supplier-port}
+deliveries-to: http://127.0.0.1:8080/api/supplier/deliveries
 # The default is the local mall's, and no secret.
 deliveries-secret: ${WINEMALL_REPLENISHMENT_DELIVERIES_SECRET:whsec_dGhlc2UgZGVsaXZlcmllcyBhcmUgZm9yIHRoZSBsb2NhbCBtYWxsIG9ubHk=}
 # Slow and unreliable on purpose: product-service has to cope with that.

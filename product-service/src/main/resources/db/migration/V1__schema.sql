@@ -568,14 +568,14 @@ create index stock_report_at on stock_report (product_id, at);
 
 -- Module replenishment
 
--- The requests to the factory. A product has at most one that is OPEN or ORDERED.
+-- The requests to the supplier. A product has at most one that is OPEN or ORDERED.
 create table replenishment (
     id         uuid        primary key,
     product_id uuid        not null references product (id),
     quantity   integer     not null,
     delivered  integer     not null default 0,
     status     text        not null,
-    attempts   integer     not null default 0, -- calls made to the factory
+    attempts   integer     not null default 0, -- calls made to the supplier
     last_error text,
     next_attempt_at timestamptz not null, -- when an open request is next sent
     created_at timestamptz not null,
@@ -592,17 +592,17 @@ create unique index replenishment_one_under_way on replenishment (product_id)
 create index replenishment_due on replenishment (next_attempt_at) where status = 'OPEN';
 create index replenishment_product on replenishment (product_id, id);
 
--- The factory's deliveries. The id is the factory's own, so a repeated notice is counted once.
-create table factory_delivery (
+-- The supplier's deliveries. The id is the supplier's own, so a repeated notice is counted once.
+create table supplier_delivery (
     id               text        primary key,
     product_id       uuid        not null references product (id),
     quantity         integer     not null,
     replenishment_id uuid        references replenishment (id), -- absent if it was not requested
     at               timestamptz not null,
-    constraint factory_delivery_quantity_is_positive check (quantity > 0)
+    constraint supplier_delivery_quantity_is_positive check (quantity > 0)
 );
 
-create index factory_delivery_replenishment on factory_delivery (replenishment_id);
+create index supplier_delivery_replenishment on supplier_delivery (replenishment_id);
 
 -- Module advertisement
 

@@ -55,7 +55,7 @@ class AuthenticationIT {
                 "/api/auth/login",
                 "/api/auth/refresh",
                 "/api/auth/password-resets",
-                "/api/factory/deliveries",
+                "/api/supplier/deliveries",
                 "/api/payments/notifications",
                 "/api/ses/notifications"
             })

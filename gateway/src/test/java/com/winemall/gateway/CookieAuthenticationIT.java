@@ -102,7 +102,7 @@ class CookieAuthenticationIT {
 
         assertThat(Client.of(port).post("/api/orders", "Authorization", bearer).status())
                 .isEqualTo(200);
-        assertThat(Client.of(port).post("/api/factory/deliveries", "Cookie", cookie).status())
+        assertThat(Client.of(port).post("/api/supplier/deliveries", "Cookie", cookie).status())
                 .isEqualTo(200);
     }
 

@@ -48,7 +48,7 @@ class RoutesIT {
         "GET,    /api/restock-subscriptions,              notification-service",
         "GET,    /api/restock-subscriptions/unsubscribe,  notification-service",
         "POST,   /api/restock-subscriptions/unsubscribe,  notification-service",
-        "POST,   /api/factory/deliveries,                 product-service",
+        "POST,   /api/supplier/deliveries,                 product-service",
         "POST,   /api/orders,                             order-service",
         "GET,    /api/orders,                             order-service",
         "GET,    /api/orders/1,                           order-service",

@@ -95,7 +95,7 @@ class SharesIT {
 
             var answer =
                     Client.from(port, address)
-                            .post("/api/factory/deliveries", FakeService.DROP, call);
+                            .post("/api/supplier/deliveries", FakeService.DROP, call);
 
             assertThat(answer.status()).isEqualTo(503);
             assertThat(FakeBackends.PRODUCTS.seen(call)).isEqualTo(1);

@@ -17,9 +17,9 @@ public interface ProductProblem {
                     "PRODUCT_OFFERED_OR_ORDERED",
                     409,
                     "The vintage and the size of this wine cannot change");
-    Problem PRODUCT_AT_FACTORY =
+    Problem PRODUCT_AT_SUPPLIER =
             new Problem(
-                    "PRODUCT_AT_FACTORY",
+                    "PRODUCT_AT_SUPPLIER",
                     409,
                     "The supplier was asked for the product, or has delivered it");
     Problem SALE_NOT_PLANNED =

@@ -114,7 +114,7 @@ class DeletionIT {
     void a_wine_that_the_supplier_was_asked_for_stays() {
         var wine = wines.add(Map.of("initialStock", 1, "reorderPoint", 5, "reorderQuantity", 6));
 
-        assertRefused(wine, 409, "PRODUCT_AT_FACTORY");
+        assertRefused(wine, 409, "PRODUCT_AT_SUPPLIER");
     }
 
     @Test

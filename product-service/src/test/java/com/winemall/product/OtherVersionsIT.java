@@ -49,7 +49,7 @@ class OtherVersionsIT {
         var refused =
                 OtherVersions.send(
                         Topics.PRODUCT_REPLENISHMENTS,
-                        "product-service.factory",
+                        "product-service.supplier",
                         (_, request) ->
                                 supplierOrders.ordered(new ReplenishmentId(request), wines.add(1)));
 

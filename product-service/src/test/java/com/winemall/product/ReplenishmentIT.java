@@ -53,7 +53,7 @@ class ReplenishmentIT {
     private static final byte[] SECRET = "a secret that is long enough for a test".getBytes(UTF_8);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /// The defaults of `FactoryCalls`.
+    /// The defaults of the calls to the supplier.
     private static final List<Duration> RETRY_DELAYS =
             Stream.of(1, 3, 10, 60, 300).map(Duration::ofSeconds).toList();
 
@@ -160,7 +160,7 @@ class ReplenishmentIT {
         var wine = ordered(12);
         var request = requests(wine).getFirst();
 
-        try (var letters = TestTopic.openDeadLetters(Topics.PRODUCT_REPLENISHMENTS, "factory")) {
+        try (var letters = TestTopic.openDeadLetters(Topics.PRODUCT_REPLENISHMENTS, "supplier")) {
             for (int i = 0; i < 5; i++) {
                 work.send("again", message(request));
             }
@@ -225,7 +225,7 @@ class ReplenishmentIT {
 
         supplier.answers(wine, 201);
         var letter = deadLetter(request);
-        assertThat(letter.get("consumer").asString()).isEqualTo("factory");
+        assertThat(letter.get("consumer").asString()).isEqualTo("supplier");
         assertThat(letter.get("error").asString()).isEqualTo("HTTP 503");
         assertThat(letter.get("attempts").asInt()).isEqualTo(6);
         http.post()
@@ -262,7 +262,7 @@ class ReplenishmentIT {
 
     @Test
     void an_invalid_request_becomes_a_dead_letter_and_the_next_one_is_handled() {
-        try (var letters = TestTopic.openDeadLetters(Topics.PRODUCT_REPLENISHMENTS, "factory")) {
+        try (var letters = TestTopic.openDeadLetters(Topics.PRODUCT_REPLENISHMENTS, "supplier")) {
             var unknown =
                     new RequestReplenishment(
                             new ReplenishmentId(UUID.randomUUID()),
@@ -596,7 +596,7 @@ class ReplenishmentIT {
 
     private RestTestClient.ResponseSpec post(byte[] body, Map<String, String> headers) {
         return http.post()
-                .uri("/api/factory/deliveries")
+                .uri("/api/supplier/deliveries")
                 .contentType(MediaType.APPLICATION_JSON)
                 .headers(all -> headers.forEach(all::set))
                 .body(body)

@@ -99,7 +99,7 @@ final class SupplierServer implements AutoCloseable {
         @Bean
         DynamicPropertyRegistrar whereTheSupplierIs(SupplierServer supplier) {
             return properties ->
-                    properties.add("winemall.replenishment.factory.url", supplier::url);
+                    properties.add("winemall.replenishment.supplier.url", supplier::url);
         }
     }
 }

@@ -150,7 +150,7 @@ class ConnectionsTest {
                     PAYMENTS_PORTONE_STOREID=store                                                      | order-service        | [443]
                     ADDRESSSEARCH_PROVIDER=JUSO                                                         | order-service        | [443]
                     BEACON_ENABLED=true                                                                 | order-service        | [443]
-                    REPLENISHMENT_FACTORY_URL=https://a.example:8443                                    | product-service      | [8443]
+                    REPLENISHMENT_SUPPLIER_URL=https://a.example:8443                                    | product-service      | [8443]
                     """)
     void a_provider_opens_the_policy_of_its_service_only(
             String settings, String caller, String ports) {

@@ -312,9 +312,9 @@ class PlantedFaultsTest {
                                 set(
                                         it,
                                         "product-service",
-                                        "WINEMALL_REPLENISHMENT_FACTORY_URL",
-                                        "http://factory:8090"),
-                        "Deployment/product-service asks factory, which is unknown",
+                                        "WINEMALL_REPLENISHMENT_SUPPLIER_URL",
+                                        "http://supplier:8090"),
+                        "Deployment/product-service asks supplier, which is unknown",
                         "Deployment/product-service may be heard by StatefulSet/simulators on 8090, and does not ask it",
                         "Deployment/product-service may send to StatefulSet/simulators on 8090, and does not ask it"),
                 fault(

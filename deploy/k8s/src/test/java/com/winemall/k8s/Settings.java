@@ -115,7 +115,7 @@ final class Settings implements Check {
             case "winemall.payments.provider.url" ->
                     Providers.of(workload.environment()).payments() != Providers.Payments.SIMULATOR;
             // A shop needs no supplier, but one with the simulators has to use theirs.
-            case "winemall.replenishment.factory.url" ->
+            case "winemall.replenishment.supplier.url" ->
                     Providers.of(workload.environment()).mail() != Providers.Mail.SIMULATOR;
             case "spring.data.redis.host" ->
                     workload.variables().keySet().stream()

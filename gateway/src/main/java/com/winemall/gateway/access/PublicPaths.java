@@ -48,7 +48,7 @@ public final class PublicPaths {
             patterns(
                     "/api/auth/**",
                     "/api/session/**",
-                    "/api/factory/**",
+                    "/api/supplier/**",
                     "/api/payments/notifications",
                     "/api/ses/notifications");
 

@@ -101,7 +101,7 @@ class Routes {
         add(PRODUCT_SERVICE, EXPORT, Routes::isPost, "/api/products/imports/**");
         add(PRODUCT_SERVICE, EXPORT, "/api/products/stock-updates/files/**");
         add(PRODUCT_SERVICE, OPERATIONS, "/api/products/stock-updates");
-        add(PRODUCT_SERVICE, ORDINARY, "/api/products/**", "/api/factory/**");
+        add(PRODUCT_SERVICE, ORDINARY, "/api/products/**", "/api/supplier/**");
         add(PRODUCT_SERVICE, EXPORT, Routes::isPost, "/api/price-changes/**");
         add(PRODUCT_SERVICE, ORDINARY, "/api/price-changes/**", "/api/replenishments/**");
         add(COUPON_SERVICE, ORDINARY, "/api/coupon-campaigns/**", "/api/coupons/**");

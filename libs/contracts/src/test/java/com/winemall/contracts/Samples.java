@@ -799,7 +799,7 @@ final class Samples {
                         LocalizedText.of(MARGAUX_NAME),
                         60,
                         5,
-                        "503 from the factory",
+                        "503 from the supplier",
                         "stock@winemall.example",
                         AT));
         add(
@@ -812,7 +812,7 @@ final class Samples {
                         LocalizedText.of(MARGAUX_NAME),
                         60,
                         5,
-                        "503 from the factory",
+                        "503 from the supplier",
                         null,
                         AT));
         add(
@@ -920,7 +920,7 @@ final class Samples {
                         TITLE,
                         60,
                         5,
-                        "503 from the factory",
+                        "503 from the supplier",
                         null,
                         AT));
         add(

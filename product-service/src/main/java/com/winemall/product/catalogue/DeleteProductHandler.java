@@ -71,7 +71,7 @@ public class DeleteProductHandler {
                         """
                         select product_id from replenishment where product_id = any(:ids::uuid[])
                         union
-                        select product_id from factory_delivery where product_id = any(:ids::uuid[])
+                        select product_id from supplier_delivery where product_id = any(:ids::uuid[])
                         """,
                         known)
                 .forEach(id -> outcomes.putIfAbsent(id, Outcome.AT_SUPPLIER));

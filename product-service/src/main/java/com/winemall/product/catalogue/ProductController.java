@@ -301,13 +301,13 @@ class ProductController {
             description =
                     """
                     Deletes the product with its stock and ledger. It must never have been ordered
-                    and must not be in a sale. Returns `PRODUCT_AT_FACTORY` if it was
+                    and must not be in a sale. Returns `PRODUCT_AT_SUPPLIER` if it was
                     requested from or delivered by the supplier.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "404 PRODUCT_NOT_FOUND",
-        "409 PRODUCT_AT_FACTORY",
+        "409 PRODUCT_AT_SUPPLIER",
         "409 PRODUCT_IN_SALE",
         "409 PRODUCT_ORDERED"
     })
@@ -325,7 +325,7 @@ class ProductController {
                             ProductProblem.PRODUCT_IN_SALE, "Delete the sale first");
             case AT_SUPPLIER ->
                     throw new ProblemException(
-                            ProductProblem.PRODUCT_AT_FACTORY, "Archive it instead");
+                            ProductProblem.PRODUCT_AT_SUPPLIER, "Archive it instead");
         }
     }
 

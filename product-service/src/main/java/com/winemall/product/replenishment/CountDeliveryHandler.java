@@ -43,7 +43,7 @@ class CountDeliveryHandler {
                     receiving.handle(
                             delivery.productId(),
                             delivery.quantity(),
-                            "factory/" + delivery.deliveryId());
+                            "supplier/" + delivery.deliveryId());
             case COUNTED_BEFORE ->
                     log.atInfo()
                             .addKeyValue("deliveryId", delivery.deliveryId())

@@ -44,7 +44,7 @@ class DeliveryController {
                     """)
     @PermitAll
     @ProblemCodes({"401 BAD_SIGNATURE", "404 PRODUCT_NOT_FOUND"})
-    @PostMapping("/api/factory/deliveries")
+    @PostMapping("/api/supplier/deliveries")
     @ResponseStatus(HttpStatus.ACCEPTED)
     DeliveryNotice deliver(@Valid @RequestBody DeliveryNotice body) {
         return switch (counting.handle(body)) {

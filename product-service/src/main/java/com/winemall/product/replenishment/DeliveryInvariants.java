@@ -16,11 +16,11 @@ class DeliveryInvariants {
                 """
                 select d.product_id, d.id || ': ' || d.quantity || ' delivered, ledger '
                        || coalesce(sum(m.quantity), 0) || ', of ' || d.product_id
-                from factory_delivery d
+                from supplier_delivery d
                 left join stock_movement m
                        on m.product_id = d.product_id
                       and m.kind = 'RECEIVED'
-                      and m.reference = 'factory/' || d.id
+                      and m.reference = 'supplier/' || d.id
                 where :all or d.product_id = any(:ids::uuid[])
                 group by d.id
                 having d.quantity <> coalesce(sum(m.quantity), 0)
@@ -35,7 +35,7 @@ class DeliveryInvariants {
                 select r.id, r.id || ': delivered ' || r.delivered || ', deliveries '
                        || coalesce(sum(d.quantity), 0)
                 from replenishment r
-                left join factory_delivery d on d.replenishment_id = r.id
+                left join supplier_delivery d on d.replenishment_id = r.id
                 where :all or r.id = any(:ids::uuid[]) or r.product_id = any(:ids::uuid[])
                 group by r.id
                 having r.delivered <> coalesce(sum(d.quantity), 0)

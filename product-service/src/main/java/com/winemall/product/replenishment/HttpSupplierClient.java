@@ -46,7 +46,7 @@ class HttpSupplierClient implements SupplierClient {
             CircuitBreakerRegistry breakers) {
         var timeouts = new HttpTimeouts(CONNECT_TIMEOUT, timeLimit);
         this.http = builder.baseUrl(settings.url()).requestFactory(timeouts.requests()).build();
-        this.breaker = breakers.circuitBreaker("factory");
+        this.breaker = breakers.circuitBreaker("supplier");
     }
 
     @Override
@@ -94,6 +94,6 @@ class HttpSupplierClient implements SupplierClient {
     }
 
     /// The connection to the supplier. Its circuit breaker is configured under `resilience4j`.
-    @ConfigurationProperties("winemall.replenishment.factory")
+    @ConfigurationProperties("winemall.replenishment.supplier")
     record SupplierSettings(@DefaultValue("http://127.0.0.1:8090") String url) {}
 }

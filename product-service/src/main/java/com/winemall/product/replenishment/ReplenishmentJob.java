@@ -33,7 +33,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
 
     /// The consumer named in the dead letter of a failed request. When the letter is redriven, this
     /// consumer opens the request again.
-    static final String CONSUMER = "factory";
+    static final String CONSUMER = "supplier";
 
     private static final Logger log = LoggerFactory.getLogger(ReplenishmentJob.class);
 
@@ -63,7 +63,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
             ReplenishmentSettings settings,
             TransactionOperations transaction,
             Clock clock) {
-        super("factory", CALLS_MAX, LEASE, clock);
+        super("supplier", CALLS_MAX, LEASE, clock);
         this.replenishments = replenishments;
         this.stocks = stocks;
         this.supplier = supplier;

@@ -206,7 +206,7 @@ class ReplenishmentRepository {
         boolean isNew =
                 jdbc.sql(
                                         """
-                                        insert into factory_delivery (
+                                        insert into supplier_delivery (
                                             id, product_id, quantity, replenishment_id, at)
                                         values (
                                             :id, :product, :quantity,
@@ -291,7 +291,7 @@ class ReplenishmentRepository {
                                          else 'ORDERED'
                                      end,
                             updated_at = :now
-                        from factory_delivery d
+                        from supplier_delivery d
                         where d.id = :delivery and it.id = d.replenishment_id
                         """)
                 .param("delivery", delivery.deliveryId())

@@ -31,7 +31,7 @@ import org.springframework.util.FileSystemUtils;
 final class Programs implements AutoCloseable {
 
     private static final List<String> SIMULATORS =
-            List.of("mailbox", "factory", "payments", "beacon");
+            List.of("mailbox", "supplier", "payments", "beacon");
 
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
     private final Path data = temporaryDirectory();
@@ -124,7 +124,7 @@ final class Programs implements AutoCloseable {
 
         arguments.add("winemall.mail.ses.endpoint=" + address("mailbox"));
         arguments.add("winemall.mail.feedback.endpoint=" + address("mailbox"));
-        arguments.add("winemall.replenishment.factory.url=" + address("factory"));
+        arguments.add("winemall.replenishment.supplier.url=" + address("supplier"));
         arguments.add("winemall.payments.provider.url=" + address("payments"));
         arguments.add("winemall.beacon.relays=" + address("beacon"));
 
@@ -154,7 +154,7 @@ final class Programs implements AutoCloseable {
                                         "data=" + data,
                                         name + "-port=" + port(name),
                                         "feedback-to=" + gateway + "/api/ses/notifications",
-                                        "deliveries-to=" + gateway + "/api/factory/deliveries",
+                                        "deliveries-to=" + gateway + "/api/supplier/deliveries",
                                         "notifications-to="
                                                 + gateway
                                                 + "/api/payments/notifications",

@@ -131,7 +131,7 @@ public final class Shop implements AutoCloseable {
         return new LedgerClient(programs.address("payments")).totals();
     }
 
-    /// @param name the simulator: `mailbox`, `factory`, `payments` or `beacon`
+    /// @param name the simulator: `mailbox`, `supplier`, `payments` or `beacon`
     public MallClient simulator(String name) {
         return new MallClient(programs.address(name));
     }

@@ -14,13 +14,13 @@ import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
 /// Runs the simulators that are given a port, in one process: `--mailbox-port=8025
-/// --factory-port=8090 --payments-port=8091 --beacon-port=8093`.
+/// --supplier-port=8090 --payments-port=8091 --beacon-port=8093`.
 public final class SimulatorsApplication {
 
     private static final Map<String, Class<?>> SIMULATORS =
             Map.of(
                     "mailbox", SesSimulator.class,
-                    "factory", SupplierSimulator.class,
+                    "supplier", SupplierSimulator.class,
                     "beacon", BeaconSimulator.class,
                     "payments", PaymentsSimulator.class);
 
@@ -34,7 +34,7 @@ public final class SimulatorsApplication {
                         .toList();
         if (chosen.isEmpty()) {
             throw new IllegalArgumentException(
-                    "Needs one or more of --mailbox-port, --factory-port, --beacon-port and --payments-port");
+                    "Needs one or more of --mailbox-port, --supplier-port, --beacon-port and --payments-port");
         }
         try {
             chosen.forEach(name -> simulator(name).run(arguments));
@@ -44,7 +44,7 @@ public final class SimulatorsApplication {
         }
     }
 
-    /// @param name the simulator: `mailbox`, `factory`, `beacon` or `payments`
+    /// @param name the simulator: `mailbox`, `supplier`, `beacon` or `payments`
     public static SpringApplicationBuilder simulator(String name) {
         return new SpringApplicationBuilder(Objects.requireNonNull(SIMULATORS.get(name), name))
                 .profiles(name)

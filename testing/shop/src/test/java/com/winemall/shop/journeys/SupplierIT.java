@@ -75,7 +75,7 @@ class SupplierIT extends Journey {
     }
 
     private void tellSupplier(String path, Map<String, ?> change) {
-        var supplier = shop.simulator("factory");
+        var supplier = shop.simulator("supplier");
         var before = supplier.get(path, null).expect(200).body();
         supplier.put(path, null, change).expect(200);
         merchant.afterTest(() -> supplier.put(path, null, before).expect(200));

@@ -49,7 +49,7 @@ final class ComposedMall {
                         "127.0.0.1:" + gatewayPort,
                         "WINEMALL_MAILBOX_AT",
                         "127.0.0.1:" + mailboxPort,
-                        "WINEMALL_FACTORY_AT",
+                        "WINEMALL_SUPPLIER_AT",
                         "127.0.0.1:" + supplierPort,
                         "WINEMALL_PAYMENTS_AT",
                         "127.0.0.1:" + paymentsPort,

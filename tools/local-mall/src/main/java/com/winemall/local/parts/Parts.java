@@ -77,8 +77,8 @@ public final class Parts {
                                 "--beacon-port=" + BEACON_PORT,
                                 "--mailbox-port=" + MAILBOX_PORT,
                                 "--feedback-to=" + gateway + "/api/ses/notifications",
-                                "--factory-port=" + SUPPLIER_PORT,
-                                "--deliveries-to=" + gateway + "/api/factory/deliveries"),
+                                "--supplier-port=" + SUPPLIER_PORT,
+                                "--deliveries-to=" + gateway + "/api/supplier/deliveries"),
                         simulators(
                                 PAYMENTS,
                                 List.of(PAYMENTS_PORT),

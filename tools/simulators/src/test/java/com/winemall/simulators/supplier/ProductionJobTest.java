@@ -145,7 +145,7 @@ class ProductionJobTest {
 
     private TestSimulator open() {
         return TestSimulator.start(
-                "factory",
+                "supplier",
                 data,
                 "--deliveries-to=" + customer.address(),
                 "--behaviour.delay=0s",

@@ -30,7 +30,7 @@ class ProductionOrderTest {
     /// Deliveries are never accepted.
     @BeforeAll
     static void start() {
-        simulator = TestSimulator.start("factory", data, "--deliveries-to=http://127.0.0.1:1");
+        simulator = TestSimulator.start("supplier", data, "--deliveries-to=http://127.0.0.1:1");
     }
 
     @AfterAll
