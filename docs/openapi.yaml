@@ -3286,7 +3286,7 @@ paths:
   /api/databases:
     get:
       description: |-
-        Reports data loss and clock skew for each service. `rewind` is present if a database lost changes between `lostAfter` and `noticedAt`, until an administrator resolves it. After a loss of order, stock, coupon or saga data, shipping, marking as ready, pick-up and tracking file rows fail with `SHIPPING_STOPPED` until the next audit completes.
+        Reports data loss and clock skew for each service. `dataLoss` is present if a database lost changes between `lostAfter` and `noticedAt`, until an administrator resolves it. After a loss of order, stock, coupon or saga data, shipping, marking as ready, pick-up and tracking file rows fail with `SHIPPING_STOPPED` until the next audit completes.
 
         `differingClocks` lists `PostgreSQL` or `Redis` if its clock differs from the service's by more than 2 seconds.
 
@@ -3306,7 +3306,7 @@ paths:
       - Databases
       x-roles:
       - ADMIN
-  /api/databases/{service}/rewinds/{id}/resolution:
+  /api/databases/{service}/data-losses/{id}/resolution:
     post:
       description: |-
         Sales suspended by the data loss resume within 3 seconds. This endpoint is idempotent. Returns 503 if the service does not respond.
@@ -3333,7 +3333,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/RewindResolution"
+              $ref: "#/components/schemas/DataLossResolution"
         required: true
       responses:
         "200":
@@ -19412,8 +19412,8 @@ components:
             by more than two seconds.
           items:
             $ref: "#/components/schemas/ClockOffset"
-        rewind:
-          $ref: "#/components/schemas/Rewind"
+        dataLoss:
+          $ref: "#/components/schemas/DataLoss"
           description: "The unresolved data loss, if any."
         service:
           type: string
@@ -28320,7 +28320,7 @@ components:
       - id
       - quantity
       - status
-    Rewind:
+    DataLoss:
       type: object
       description: A loss of committed transactions after a database failover or restore.
         Both times use the database's clock.
@@ -28342,7 +28342,7 @@ components:
       - id
       - lostAfter
       - noticedAt
-    RewindResolution:
+    DataLossResolution:
       type: object
       description: A request to mark a data loss as resolved.
       properties:

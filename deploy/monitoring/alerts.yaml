@@ -75,9 +75,9 @@ groups:
           runbook_url: docs/runbook.md#release-not-open
   - name: servers
     rules:
-      - alert: DatabaseRewound
+      - alert: DatabaseDataLoss
         # Fires until an operator resolves the data loss.
-        expr: max by (service) (winemall_database_rewound) > 0
+        expr: max by (service) (winemall_database_data_loss) > 0
         labels:
           severity: page
         annotations:

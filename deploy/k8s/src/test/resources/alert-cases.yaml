@@ -88,14 +88,14 @@ tests:
           - exp_labels: {severity: page, service: order-service}
             exp_annotations: {summary: "Redis and PostgreSQL differ by 2 units in a pool of order-service; the pool is paused"}
 
-  - name: "DatabaseRewound: one instance has noticed it, and the alert lasts until it is resolved"
+  - name: "DatabaseDataLoss: one instance has noticed it, and the alert lasts until it is resolved"
     interval: 1m
     input_series:
-      - {series: 'winemall_database_rewound{service="product-service",instance="a"}', values: 0 1x90 0}
-      - {series: 'winemall_database_rewound{service="product-service",instance="b"}', values: 0x92}
+      - {series: 'winemall_database_data_loss{service="product-service",instance="a"}', values: 0 1x90 0}
+      - {series: 'winemall_database_data_loss{service="product-service",instance="b"}', values: 0x92}
     alert_rule_test:
-      - {alertname: DatabaseRewound, eval_time: 92m}
-      - alertname: DatabaseRewound
+      - {alertname: DatabaseDataLoss, eval_time: 92m}
+      - alertname: DatabaseDataLoss
         eval_time: 91m
         exp_alerts:
           - exp_labels: {severity: page, service: product-service}

@@ -231,7 +231,7 @@ export interface paths {
     "/api/databases": {
         get: operations["databasesList"];
     };
-    "/api/databases/{service}/rewinds/{id}/resolution": {
+    "/api/databases/{service}/data-losses/{id}/resolution": {
         post: operations["databasesResolve"];
     };
     "/api/dead-letters": {
@@ -1714,7 +1714,7 @@ export interface components {
         };
         DatabaseState: {
             differingClocks: components["schemas"]["ClockOffset"][];
-            rewind?: components["schemas"]["Rewind"];
+            dataLoss?: components["schemas"]["DataLoss"];
             service: string;
         };
         Databases: {
@@ -3703,12 +3703,12 @@ export interface components {
             quantity: number;
             status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
         };
-        Rewind: {
+        DataLoss: {
             id: string;
             lostAfter: string;
             noticedAt: string;
         };
-        RewindResolution: {
+        DataLossResolution: {
             reason: string;
         };
         RoleChange: {
@@ -5887,7 +5887,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["RewindResolution"];
+                "application/json": components["schemas"]["DataLossResolution"];
             };
         };
         responses: {

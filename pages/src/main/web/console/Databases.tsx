@@ -31,7 +31,7 @@ const known = createStore<Database[]>([]);
 const moment = (at: string) => `${day(at)} ${seconds(at)}`;
 
 const lossesOf = (databases: Database[]) =>
-  databases.flatMap(({ service, rewind }) => (rewind ? [{ service, ...rewind }] : []));
+  databases.flatMap(({ service, dataLoss }) => (dataLoss ? [{ service, ...dataLoss }] : []));
 
 /**
  * Returns the largest clock difference for each server, because several services may report the
@@ -65,7 +65,7 @@ export function DatabaseNotices() {
     for (const { service, id } of losses) {
       await call(
         "POST",
-        apiPath("/api/databases/{service}/rewinds/{id}/resolution", { service, id }),
+        apiPath("/api/databases/{service}/data-losses/{id}/resolution", { service, id }),
         { body: { reason } },
       );
     }

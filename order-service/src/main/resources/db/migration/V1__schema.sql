@@ -920,7 +920,7 @@ create table payment_difference (
 create table payment_reconciliation (due_at timestamptz not null);
 insert into payment_reconciliation (due_at) values (now() + interval '12 hours');
 
--- How far the period that a rewind has lost is compared with the provider's ledger (ADR 68).
+-- How far the period that a data loss has lost is compared with the provider's ledger (ADR 68).
 create table lost_period (
     noticed_at     timestamptz primary key,
     compared_until timestamptz not null,
@@ -1105,13 +1105,13 @@ create table holiday_plan (
 
 insert into holiday_plan (message) values ('{}');
 
--- The rewinds after which the whole shop was audited. No order leaves the shop while the last rewind
+-- The data losses after which the whole shop was audited. No order leaves the shop while the last data loss
 -- of a database is missing here (ADR 68).
-create table audited_rewind (
+create table audited_data_loss (
     service    text        not null,
     noticed_at timestamptz not null,
     audited_at timestamptz not null default now(),
-    constraint audited_rewind_pkey primary key (service, noticed_at)
+    constraint audited_data_loss_pkey primary key (service, noticed_at)
 );
 
 -- Holidays that had begun when they were replaced or removed, with the time at which the shop really

@@ -130,28 +130,28 @@ create table database_mark (
     constraint database_mark_pkey primary key (instance, writer)
 );
 
-create table database_rewind (
+create table database_data_loss (
     id          uuid        not null default gen_random_uuid(),
     lost_after  timestamptz not null,
     noticed_at  timestamptz not null default now(),
     resolved_at timestamptz,
     resolved_by text,
     reason      text,
-    constraint database_rewind_pkey primary key (id),
-    constraint database_rewind_resolved_with_reason check (num_nulls(resolved_at, resolved_by, reason) in (0, 3))
+    constraint database_data_loss_pkey primary key (id),
+    constraint database_data_loss_resolved_with_reason check (num_nulls(resolved_at, resolved_by, reason) in (0, 3))
 );
-create unique index database_rewind_one_open on database_rewind ((true)) where resolved_at is null;
+create unique index database_data_loss_one_open on database_data_loss ((true)) where resolved_at is null;
 
--- Opens a rewind, or widens the open one. A service passes the time of the mark that it misses. After
+-- Opens a data loss, or widens the open one. A service passes the time of the mark that it misses. After
 -- a restore, an operator calls it without an argument.
-create function record_rewind(lost_mark_at timestamptz default 'infinity') returns void
+create function record_data_loss(lost_mark_at timestamptz default 'infinity') returns void
 language sql as $$
-    insert into database_rewind (lost_after)
+    insert into database_data_loss (lost_after)
     select coalesce(max(marked_at), (select created_at from database_identity))
     from database_mark
     where marked_at < lost_mark_at
     on conflict ((true)) where resolved_at is null do update
-    set lost_after = least(database_rewind.lost_after, excluded.lost_after),
+    set lost_after = least(database_data_loss.lost_after, excluded.lost_after),
         noticed_at = excluded.noticed_at
 $$;
 

@@ -91,7 +91,7 @@ class TableOwnersTest {
                     "settings",
                     List.of("settings_change", "shop_picture"),
                     "shop",
-                    List.of("holiday_plan", "past_holiday", "audited_rewind"));
+                    List.of("holiday_plan", "past_holiday", "audited_data_loss"));
 
     private static final Pattern STRING =
             Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");

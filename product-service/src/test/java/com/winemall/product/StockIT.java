@@ -212,7 +212,7 @@ class StockIT {
                             reply instanceof StockReleased
                                     && List.of(earlier, later).contains(reply.orderId()));
         } finally {
-            jdbc.sql("delete from database_rewind").update();
+            jdbc.sql("delete from database_data_loss").update();
         }
 
         assertThat(replies.messages())

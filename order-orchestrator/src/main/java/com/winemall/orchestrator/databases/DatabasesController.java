@@ -51,7 +51,7 @@ class DatabasesController {
             summary = "Retrieve database health",
             description =
                     """
-                    Reports data loss and clock skew for each service. `rewind` is present if a
+                    Reports data loss and clock skew for each service. `dataLoss` is present if a
                     database lost changes between `lostAfter` and `noticedAt`, until an
                     administrator resolves it. After a loss of order, stock, coupon or saga data,
                     shipping, marking as ready, pick-up and tracking file rows fail with
@@ -95,7 +95,7 @@ class DatabasesController {
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
-    @PostMapping("/{service}/rewinds/{id}/resolution")
+    @PostMapping("/{service}/data-losses/{id}/resolution")
     DatabaseState resolve(
             @PathVariable String service,
             @PathVariable UUID id,

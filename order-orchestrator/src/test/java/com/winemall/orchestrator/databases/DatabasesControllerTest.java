@@ -48,7 +48,7 @@ class DatabasesControllerTest {
                 Map.of(
                         "/database",
                         WITH_DATA_LOSS,
-                        "/database/rewinds/" + DATA_LOSS.id() + "/resolution",
+                        "/database/data-losses/" + DATA_LOSS.id() + "/resolution",
                         WELL);
         products.createContext(
                 "/",

@@ -69,7 +69,7 @@ public class ShippingStop {
     public void recordAudit(Set<NoticedDataLoss> dataLosses) {
         for (var loss : dataLosses) {
             jdbc.sql(
-                            "insert into audited_rewind (service, noticed_at) values (:service, :at) on conflict do nothing")
+                            "insert into audited_data_loss (service, noticed_at) values (:service, :at) on conflict do nothing")
                     .param("service", loss.service())
                     .param("at", utc(loss.noticedAt()))
                     .update();
@@ -87,7 +87,7 @@ public class ShippingStop {
 
     private boolean isAudited(NoticedDataLoss loss) {
         return jdbc.sql(
-                        "select exists (select from audited_rewind where service = :service and noticed_at = :at)")
+                        "select exists (select from audited_data_loss where service = :service and noticed_at = :at)")
                 .param("service", loss.service())
                 .param("at", utc(loss.noticedAt()))
                 .query(Boolean.class)

@@ -96,7 +96,7 @@ class InvoiceIT {
     void forget_that_invoices_were_on(@Autowired TrialSwitch trial, @Autowired DataLossGate gate) {
         users.setAway(false);
         trial.turn(false);
-        jdbc.sql("delete from database_rewind").update();
+        jdbc.sql("delete from database_data_loss").update();
         jdbc.sql("delete from settings_change").update();
         // After a data loss, the service stores its settings again by itself.
         await().until(() -> {
@@ -378,7 +378,7 @@ class InvoiceIT {
         for (int loss = 1; loss <= 2; loss++) {
             // The database goes back to before the instance's heartbeat, and before any earlier
             // loss.
-            jdbc.sql("with lost as (delete from database_rewind) delete from database_mark")
+            jdbc.sql("with lost as (delete from database_data_loss) delete from database_mark")
                     .update();
             putAddress(shop.admin, order, "Bistro " + loss).expect(200);
             assertThat(issuer.handle(new InvoiceTaskRepository.Task(order, 0, 0))).isFalse();
@@ -395,7 +395,7 @@ class InvoiceIT {
 
         assertThat(series).doesNotHaveDuplicates();
         // Other tests may have advanced the clock by more than the week for which a loss is shown.
-        jdbc.sql("update database_rewind set noticed_at = ?").param(utc(TestClock.now())).update();
+        jdbc.sql("update database_data_loss set noticed_at = ?").param(utc(TestClock.now())).update();
         assertThat(status().text("/dataLoss/lastNumber")).isEqualTo(series.getLast());
     }
 
@@ -643,7 +643,7 @@ class InvoiceIT {
     private void awaitNextSecondOfTheDatabase() {
         await().until(() ->
                 jdbc.sql(
-                                "select now() > max(noticed_at) + interval '1 second' from database_rewind")
+                                "select now() > max(noticed_at) + interval '1 second' from database_data_loss")
                         .query(Boolean.class)
                         .single());
     }

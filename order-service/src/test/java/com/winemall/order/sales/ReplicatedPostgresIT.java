@@ -146,7 +146,7 @@ class ReplicatedPostgresIT {
         assertThat(ids("select person from admission where state = 'ADMITTED'"))
                 .containsAll(admissions.customers());
         assertThat(ids("select person from lot")).containsAll(lots.customers());
-        assertThat(jdbc.sql("select count(*) from database_rewind").query(Long.class).single())
+        assertThat(jdbc.sql("select count(*) from database_data_loss").query(Long.class).single())
                 .isZero();
     }
 

@@ -189,7 +189,7 @@ class SettingsIT {
         jdbc.sql("delete from settings_change where version = ?").param(lost).update();
 
         try (var topic = TestTopic.open(Topics.ORDER_SETTINGS)) {
-            jdbc.sql("select record_rewind()").query().singleRow();
+            jdbc.sql("select record_data_loss()").query().singleRow();
 
             var renewed = topic.await(it -> it.version() > lost);
             assertThat(readModel.read(renewed.document()).delivery().cost()).isEqualTo(4_100);
@@ -197,7 +197,7 @@ class SettingsIT {
             assertThat(save("delivery", costing(4_300)).number("/settings/version"))
                     .isGreaterThan(renewed.version());
         } finally {
-            jdbc.sql("delete from database_rewind").update();
+            jdbc.sql("delete from database_data_loss").update();
             awaitAsTimePasses().until(() -> !gate.isSellingStopped());
         }
     }
@@ -518,9 +518,9 @@ class SettingsIT {
         forget_all_changes();
 
         try {
-            jdbc.sql("select record_rewind()").query().singleRow();
+            jdbc.sql("select record_data_loss()").query().singleRow();
             // The database has recorded its own time, which is behind the advanced clock.
-            jdbc.sql("update database_rewind set noticed_at = ?")
+            jdbc.sql("update database_data_loss set noticed_at = ?")
                     .param(utc(TestClock.now()))
                     .update();
             var next = save("terms", "{\"ko\":\"둘\",\"en\":\"Two\"}").text(name);
@@ -529,7 +529,7 @@ class SettingsIT {
             assertThat(shop.visitor.asService().get("/shop-texts/TERMS/" + next).text("en"))
                     .isEqualTo("Two");
         } finally {
-            jdbc.sql("delete from database_rewind").update();
+            jdbc.sql("delete from database_data_loss").update();
             awaitAsTimePasses().until(() -> !gate.isSellingStopped());
         }
     }

@@ -68,7 +68,7 @@ class DataLossGateIT {
 
     @AfterEach
     void sellAgain() {
-        jdbc.sql("delete from database_rewind").update();
+        jdbc.sql("delete from database_data_loss").update();
         awaitAsTimePasses().until(() -> !gate.isSellingStopped());
     }
 
@@ -99,12 +99,12 @@ class DataLossGateIT {
         shop.customer.post(unpaid + "/cancellation", "{}").expect(202);
 
         var resolution =
-                "/database/rewinds/%s/resolution"
-                        .formatted(shop.admin.get("/database").text("/rewind/id"));
+                "/database/data-losses/%s/resolution"
+                        .formatted(shop.admin.get("/database").text("/dataLoss/id"));
         var reason = "{\"reason\":\"The audit holds\"}";
         shop.customer.post(resolution, reason).expect(403);
         shop.admin.post(resolution, "{\"reason\":\" \"}").expect(400);
-        assertThat(shop.admin.post(resolution, reason).expect(200).has("rewind")).isFalse();
+        assertThat(shop.admin.post(resolution, reason).expect(200).has("dataLoss")).isFalse();
         shop.customer.withKey("a key").post("/api/orders", ORDER).expect(202);
     }
 
@@ -137,12 +137,12 @@ class DataLossGateIT {
         ship(order).assertProblem(409, "SHIPPING_STOPPED");
         awaitAsTimePasses().until(gate::isSellingStopped);
         // The database has recorded its own time, which is behind the advanced clock.
-        jdbc.sql("update database_rewind set lost_after = :now, noticed_at = :now")
+        jdbc.sql("update database_data_loss set lost_after = :now, noticed_at = :now")
                 .param("now", utc(TestClock.now()))
                 .update();
-        assertThat(timing().at("rewinds")).isEmpty();
+        assertThat(timing().at("dataLosses")).isEmpty();
         jdbc.sql(
-                        "update database_rewind set resolved_at = noticed_at, resolved_by = 'Ada', reason = 'too early'")
+                        "update database_data_loss set resolved_at = noticed_at, resolved_by = 'Ada', reason = 'too early'")
                 .update();
         TestClock.RUNNING.advance(Duration.ofMinutes(1));
         var imported =
@@ -155,7 +155,7 @@ class DataLossGateIT {
         assertThat(imported.expect(200).text("/rows/0/result")).isEqualTo("SHIPPING_STOPPED");
 
         var beforeSecondLoss = timing();
-        jdbc.sql("update database_rewind set noticed_at = noticed_at + interval '1 second'")
+        jdbc.sql("update database_data_loss set noticed_at = noticed_at + interval '1 second'")
                 .update();
         finishAudit(beforeSecondLoss);
         ship(order).assertProblem(409, "SHIPPING_STOPPED");
@@ -183,7 +183,7 @@ class DataLossGateIT {
             // The later, short data loss must not hide the earlier one.
             jdbc.sql(
                             """
-                            insert into database_rewind (lost_after, noticed_at, resolved_at, resolved_by, reason)
+                            insert into database_data_loss (lost_after, noticed_at, resolved_at, resolved_by, reason)
                             values (:now - interval '120 hours', :now - interval '117 hours', :now, 'Ada', 'too early'),
                                    (:now - interval '2 minutes', :now - interval '1 minute', :now, 'Ada', 'too early')
                             """)
@@ -289,7 +289,7 @@ class DataLossGateIT {
                 .put(
                         "/audit/findings",
                         "{\"held\":[],\"accepted\":[],\"audited\":%s}"
-                                .formatted(timingAtItsStart.at("rewinds")))
+                                .formatted(timingAtItsStart.at("dataLosses")))
                 .expect(204);
     }
 

@@ -433,11 +433,11 @@ class ConsoleIT extends ConsoleTest {
                 Map.of(
                         "service",
                         "order-service",
-                        "rewind",
+                        "dataLoss",
                         loss,
                         "differingClocks",
                         List.of(clock));
-        var resolution = "/api/databases/order-service/rewinds/%s/resolution".formatted(id);
+        var resolution = "/api/databases/order-service/data-losses/%s/resolution".formatted(id);
         var resolved = Map.of("service", "order-service", "differingClocks", List.of());
         answer(resolution, () -> resolved);
         answer(

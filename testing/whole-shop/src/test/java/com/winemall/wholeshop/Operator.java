@@ -51,10 +51,10 @@ final class Operator {
     void resolveDataLosses() {
         for (var database : withDataLoss()) {
             var path =
-                    "/api/databases/%s/rewinds/%s/resolution"
+                    "/api/databases/%s/data-losses/%s/resolution"
                             .formatted(
                                     database.get("service").asString(),
-                                    database.at("/rewind/id").asString());
+                                    database.at("/dataLoss/id").asString());
             post(path, Map.of("reason", "as the runbook says"));
         }
     }
@@ -63,7 +63,7 @@ final class Operator {
         return get("/api/databases")
                 .get("databases")
                 .valueStream()
-                .filter(it -> it.has("rewind"))
+                .filter(it -> it.has("dataLoss"))
                 .toList();
     }
 

@@ -86,7 +86,7 @@ class RestoreIT {
             for (var database : DATABASES) {
                 backups.restore(database, database.equals("notifications") ? later : moment);
             }
-            PostgresBackups.ask("select record_rewind()::text", String.class);
+            PostgresBackups.ask("select record_data_loss()::text", String.class);
             MALL.reopen();
             awaitWorkInProgress(orders);
             operator.awaitFindings(lostOrder);

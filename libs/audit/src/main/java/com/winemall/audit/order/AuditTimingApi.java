@@ -1,6 +1,5 @@
 package com.winemall.audit.order;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.starter.clients.ReadTimeout;
 import java.util.Set;
 import org.springframework.web.service.annotation.GetExchange;
@@ -16,5 +15,5 @@ public interface AuditTimingApi {
     ///   this response, lists them in its [Doubts]
     /// @param isReleaseStarting whether a crowd is arriving for a release, entering it, or paying
     record AuditTiming(
-            @JsonProperty("rewinds") Set<NoticedDataLoss> dataLosses, boolean isReleaseStarting) {}
+            Set<NoticedDataLoss> dataLosses, boolean isReleaseStarting) {}
 }

@@ -1,11 +1,9 @@
 package com.winemall.starter.monitoring;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
 
 /// A request to mark a data loss as resolved.
 ///
 /// @param reason why the data loss is considered resolved
-@Schema(name = "RewindResolution")
 public record DataLossResolution(@NotBlank @Size(max = 500) String reason) {}

@@ -15,6 +15,6 @@ public interface DatabaseApi {
     DatabaseState state();
 
     /// Responds with 404 if the service has no such data loss.
-    @PostExchange("/database/rewinds/{id}/resolution")
+    @PostExchange("/database/data-losses/{id}/resolution")
     DatabaseState resolve(@PathVariable UUID id, @Valid @RequestBody DataLossResolution body);
 }

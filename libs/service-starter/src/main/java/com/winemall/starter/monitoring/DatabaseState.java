@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /// The health of one service's database servers.
 ///
 /// @param service the service name
-/// @param rewind the unresolved data loss, if any
+/// @param dataLoss the unresolved data loss, if any
 /// @param differingClocks the servers whose clocks differ from the responding instance's by more
 ///   than two seconds
 public record DatabaseState(
-        String service, @Nullable DataLoss rewind, List<ClockOffset> differingClocks) {
+        String service, @Nullable DataLoss dataLoss, List<ClockOffset> differingClocks) {
 
     /// A database server's clock skew.
     ///

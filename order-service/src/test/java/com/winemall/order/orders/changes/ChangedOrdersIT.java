@@ -97,13 +97,13 @@ class ChangedOrdersIT {
     @Test
     void a_cursor_from_before_a_restore_is_refused(@Autowired DataLossService dataLosses) {
         try {
-            jdbc.sql("select record_rewind()").query().singleRow();
+            jdbc.sql("select record_data_loss()").query().singleRow();
             awaitAsTimePasses().until(() -> dataLosses.open().isPresent());
 
             program.get(CHANGES + cursor).assertProblem(410, "CURSOR_INVALIDATED");
             program.get(CHANGES + program.get(CHANGES).text("cursor")).expect(200);
         } finally {
-            jdbc.sql("delete from database_rewind").update();
+            jdbc.sql("delete from database_data_loss").update();
             awaitAsTimePasses().until(() -> dataLosses.open().isEmpty());
         }
     }

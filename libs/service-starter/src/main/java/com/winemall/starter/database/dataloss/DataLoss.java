@@ -1,6 +1,5 @@
 package com.winemall.starter.database.dataloss;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.UUID;
 
@@ -10,5 +9,4 @@ import java.util.UUID;
 /// @param id the data loss ID
 /// @param lostAfter the time before which all committed transactions are intact
 /// @param noticedAt when the service detected the loss; all lost transactions are older
-@Schema(name = "Rewind")
 public record DataLoss(UUID id, Instant lostAfter, Instant noticedAt) {}

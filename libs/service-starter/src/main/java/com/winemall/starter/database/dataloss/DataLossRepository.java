@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The tables `database_identity`, `database_mark` and `database_rewind`.
+/// The tables `database_identity`, `database_mark` and `database_data_loss`.
 class DataLossRepository {
 
     private final JdbcClient jdbc;
@@ -47,8 +47,8 @@ class DataLossRepository {
                         set number = greatest(database_mark.number, excluded.number),
                             marked_at = excluded.marked_at
                         returning marked_at,
-                            exists (select from database_rewind where resolved_at is null) as is_rewound,
-                            (select max(noticed_at) from database_rewind) as last_rewind_at
+                            exists (select from database_data_loss where resolved_at is null) as has_open_loss,
+                            (select max(noticed_at) from database_data_loss) as last_loss_at
                         """)
                 .param("instance", instance)
                 .param("writer", writer.name())
@@ -59,8 +59,8 @@ class DataLossRepository {
                 .query((row, _) ->
                         new Written(
                                 new Heartbeat(instance, writer, number, instant(row, "marked_at")),
-                                row.getBoolean("is_rewound"),
-                                instantOrNull(row, "last_rewind_at")))
+                                row.getBoolean("has_open_loss"),
+                                instantOrNull(row, "last_loss_at")))
                 .optional();
     }
 
@@ -79,7 +79,7 @@ class DataLossRepository {
     }
 
     Optional<Instant> lastNoticedAt() {
-        return jdbc.sql("select noticed_at from database_rewind order by noticed_at desc limit 1")
+        return jdbc.sql("select noticed_at from database_data_loss order by noticed_at desc limit 1")
                 .query((row, _) -> instant(row, "noticed_at"))
                 .optional();
     }
@@ -97,7 +97,7 @@ class DataLossRepository {
     }
 
     void recordLossOf(Heartbeat lost) {
-        jdbc.sql("select record_rewind(:at)")
+        jdbc.sql("select record_data_loss(:at)")
                 .param("at", utc(lost.at()))
                 .query((_, _) -> true)
                 .single();
@@ -105,14 +105,14 @@ class DataLossRepository {
 
     Optional<DataLoss> open() {
         return jdbc.sql(
-                        "select id, lost_after, noticed_at from database_rewind where resolved_at is null")
+                        "select id, lost_after, noticed_at from database_data_loss where resolved_at is null")
                 .query(RecordMapper.of(DataLoss.class))
                 .optional();
     }
 
     List<DataLoss> newestFirst() {
         return jdbc.sql(
-                        "select id, lost_after, noticed_at from database_rewind order by noticed_at desc")
+                        "select id, lost_after, noticed_at from database_data_loss order by noticed_at desc")
                 .query(RecordMapper.of(DataLoss.class))
                 .list();
     }
@@ -123,7 +123,7 @@ class DataLossRepository {
     boolean resolve(UUID id, String actor, String reason) {
         return jdbc.sql(
                                 """
-                                update database_rewind
+                                update database_data_loss
                                 set resolved_at = coalesce(resolved_at, now()),
                                     resolved_by = coalesce(resolved_by, :actor),
                                     reason = coalesce(reason, :reason)

@@ -51,7 +51,7 @@ public class DataLossService {
         this.tables = tables;
         this.transaction = transaction;
         this.instance = ids.next();
-        Gauge.builder("winemall.database.rewound", () -> open == null ? 0 : 1)
+        Gauge.builder("winemall.database.data.loss", () -> open == null ? 0 : 1)
                 .description(
                         "1 from a loss of committed transactions until an operator resolves it")
                 .register(meters);

@@ -74,7 +74,7 @@ class DataLossIT {
         var loss = running.dataLosses.open().orElseThrow();
         assertThat(loss.lostAfter()).isEqualTo(kept);
         assertThat(loss.noticedAt()).isBetween(kept, now());
-        assertThat(running.meters.get("winemall.database.rewound").gauge().value()).isOne();
+        assertThat(running.meters.get("winemall.database.data.loss").gauge().value()).isOne();
         assertThat(running.published.dataLossesOf(List.of(service, "silent")))
                 .isEqualTo(
                         Map.of(
@@ -103,7 +103,7 @@ class DataLossIT {
         assertThat(after.published.read(service).orElseThrow().lastLossAt()).isNotNull();
         assertThat(new Instance().dataLosses.open()).isEmpty();
         assertThat(
-                        jdbc.sql("select resolved_by || ': ' || reason from database_rewind")
+                        jdbc.sql("select resolved_by || ': ' || reason from database_data_loss")
                                 .query(String.class)
                                 .list())
                 .containsExactly("Ada: the audit holds");
@@ -182,7 +182,7 @@ class DataLossIT {
         var before = new Instance();
         before.kill();
 
-        jdbc.sql("select record_rewind()").query().singleRow();
+        jdbc.sql("select record_data_loss()").query().singleRow();
 
         assertThat(new Instance().dataLosses.open().orElseThrow().lostAfter())
                 .isEqualTo(before.dataLosses.lastCommitted().at());
