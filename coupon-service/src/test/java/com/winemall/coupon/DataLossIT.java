@@ -39,7 +39,7 @@ class DataLossIT {
         var code = mall.couponOf(campaign, anna);
         var order = mall.anOrder();
 
-        jdbc.sql("delete from database_mark").update();
+        jdbc.sql("delete from database_heartbeat").update();
         await().until(() -> dataLosses.open().isPresent());
 
         assertThat(mall.claim(campaign, mall.aCustomer()).refusal())

@@ -122,12 +122,12 @@ create table database_identity (
 insert into database_identity default values;
 
 -- Each instance writes only its own rows, so no other instance can make up for a lost number.
-create table database_mark (
+create table database_heartbeat (
     instance  uuid        not null,
     writer    text        not null,
     number    bigint      not null,
-    marked_at timestamptz not null default now(),
-    constraint database_mark_pkey primary key (instance, writer)
+    written_at timestamptz not null default now(),
+    constraint database_heartbeat_pkey primary key (instance, writer)
 );
 
 create table database_data_loss (
@@ -142,14 +142,14 @@ create table database_data_loss (
 );
 create unique index database_data_loss_one_open on database_data_loss ((true)) where resolved_at is null;
 
--- Opens a data loss, or widens the open one. A service passes the time of the mark that it misses. After
+-- Opens a data loss, or widens the open one. A service passes the time of the heartbeat that it misses. After
 -- a restore, an operator calls it without an argument.
-create function record_data_loss(lost_mark_at timestamptz default 'infinity') returns void
+create function record_data_loss(lost_heartbeat_at timestamptz default 'infinity') returns void
 language sql as $$
     insert into database_data_loss (lost_after)
-    select coalesce(max(marked_at), (select created_at from database_identity))
-    from database_mark
-    where marked_at < lost_mark_at
+    select coalesce(max(written_at), (select created_at from database_identity))
+    from database_heartbeat
+    where written_at < lost_heartbeat_at
     on conflict ((true)) where resolved_at is null do update
     set lost_after = least(database_data_loss.lost_after, excluded.lost_after),
         noticed_at = excluded.noticed_at

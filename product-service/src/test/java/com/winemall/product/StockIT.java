@@ -198,7 +198,7 @@ class StockIT {
         commands.send(reserve(earlier, HOLD, units(wine, 4)));
         replies.await(reply -> reply.orderId().equals(earlier));
 
-        jdbc.sql("delete from database_mark").update();
+        jdbc.sql("delete from database_heartbeat").update();
         try {
             // Commands of one order keep their order, so the answer to the second shows that the
             // first was read.

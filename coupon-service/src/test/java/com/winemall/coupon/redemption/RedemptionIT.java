@@ -302,7 +302,7 @@ class RedemptionIT {
                                         // These are only for the first record of each partition.
                                         .filter(line -> !line.contains("handled_offsets"))
                                         // This one is shared by the polls of a moment.
-                                        .filter(line -> !line.contains("into database_mark"))
+                                        .filter(line -> !line.contains("into database_heartbeat"))
                                         .filter(line ->
                                                 line.startsWith(
                                                         "Executing prepared SQL statement")))

@@ -378,7 +378,7 @@ class InvoiceIT {
         for (int loss = 1; loss <= 2; loss++) {
             // The database goes back to before the instance's heartbeat, and before any earlier
             // loss.
-            jdbc.sql("with lost as (delete from database_data_loss) delete from database_mark")
+            jdbc.sql("with lost as (delete from database_data_loss) delete from database_heartbeat")
                     .update();
             putAddress(shop.admin, order, "Bistro " + loss).expect(200);
             assertThat(issuer.handle(new InvoiceTaskRepository.Task(order, 0, 0))).isFalse();

@@ -78,7 +78,7 @@ class DataLossGateIT {
         var sale = "/api/sales/" + UUID.randomUUID();
         var one = "{\"quantity\":1}";
 
-        jdbc.sql("delete from database_mark").update();
+        jdbc.sql("delete from database_heartbeat").update();
         awaitAsTimePasses().until(gate::isSellingStopped);
 
         assertThat(
@@ -132,7 +132,7 @@ class DataLossGateIT {
         var order = shop.paid();
         var file = ("order,number\n" + order + ",640012\n").getBytes(StandardCharsets.UTF_8);
 
-        jdbc.sql("delete from database_mark").update();
+        jdbc.sql("delete from database_heartbeat").update();
 
         ship(order).assertProblem(409, "SHIPPING_STOPPED");
         awaitAsTimePasses().until(gate::isSellingStopped);

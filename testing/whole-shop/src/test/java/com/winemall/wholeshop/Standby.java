@@ -43,7 +43,7 @@ final class Standby implements AutoCloseable {
         awaitTrue("pg_last_wal_replay_lsn() >= '%s'".formatted(position));
         follow("");
         awaitTrue("not exists (select from pg_stat_wal_receiver)");
-        var heartbeats = "select sum(number) from database_mark";
+        var heartbeats = "select sum(number) from database_heartbeat";
         var received = MallDatabases.run("orders", heartbeats);
         eventually().until(() -> !MallDatabases.run("orders", heartbeats).equals(received));
     }

@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The tables `database_identity`, `database_mark` and `database_data_loss`.
+/// The tables `database_identity`, `database_heartbeat` and `database_data_loss`.
 class DataLossRepository {
 
     private final JdbcClient jdbc;
@@ -27,7 +27,7 @@ class DataLossRepository {
     }
 
     boolean hasHeartbeats() {
-        return jdbc.sql("select exists (select from database_mark)").query(Boolean.class).single();
+        return jdbc.sql("select exists (select from database_heartbeat)").query(Boolean.class).single();
     }
 
     /// Writes a heartbeat, provided that the database has an earlier one.
@@ -37,16 +37,16 @@ class DataLossRepository {
     Optional<Written> beat(UUID instance, Writer writer, long number, @Nullable Heartbeat earlier) {
         return jdbc.sql(
                         """
-                        insert into database_mark (instance, writer, number)
+                        insert into database_heartbeat (instance, writer, number)
                         select :instance, :writer, :number
                         where :earlierInstance::uuid is null or exists (
-                            select from database_mark
+                            select from database_heartbeat
                             where instance = :earlierInstance::uuid and writer = :earlierWriter
                               and number >= :earlierNumber)
                         on conflict (instance, writer) do update
-                        set number = greatest(database_mark.number, excluded.number),
-                            marked_at = excluded.marked_at
-                        returning marked_at,
+                        set number = greatest(database_heartbeat.number, excluded.number),
+                            written_at = excluded.written_at
+                        returning written_at,
                             exists (select from database_data_loss where resolved_at is null) as has_open_loss,
                             (select max(noticed_at) from database_data_loss) as last_loss_at
                         """)
@@ -58,7 +58,7 @@ class DataLossRepository {
                 .param("earlierNumber", earlier == null ? 0L : earlier.number())
                 .query((row, _) ->
                         new Written(
-                                new Heartbeat(instance, writer, number, instant(row, "marked_at")),
+                                new Heartbeat(instance, writer, number, instant(row, "written_at")),
                                 row.getBoolean("has_open_loss"),
                                 instantOrNull(row, "last_loss_at")))
                 .optional();
@@ -68,7 +68,7 @@ class DataLossRepository {
         return jdbc.sql(
                         """
                         select exists (
-                            select from database_mark
+                            select from database_heartbeat
                             where instance = :instance and writer = :writer and number >= :number)
                         """)
                 .param("instance", heartbeat.instance())
@@ -89,9 +89,9 @@ class DataLossRepository {
     void removeOldHeartbeats() {
         jdbc.sql(
                         """
-                        delete from database_mark where instance in (
-                            select instance from database_mark
-                            group by instance having max(marked_at) < now() - interval '90 days')
+                        delete from database_heartbeat where instance in (
+                            select instance from database_heartbeat
+                            group by instance having max(written_at) < now() - interval '90 days')
                         """)
                 .update();
     }

@@ -3,7 +3,7 @@ package com.winemall.starter.database.dataloss;
 import java.time.Instant;
 import java.util.UUID;
 
-/// A sequence number that an instance has committed to the table `database_mark`. PostgreSQL's
+/// A sequence number that an instance has committed to the table `database_heartbeat`. PostgreSQL's
 /// write-ahead log (WAL) is totally ordered, so a database that has this heartbeat also has all
 /// transactions that were committed before it.
 ///
