@@ -29,7 +29,7 @@ class DirectRoutesIT {
     @ParameterizedTest
     @CsvSource({
         "/basket, documents, 200",
-        "/api/holiday, shared, 200",
+        "/api/holiday, micro-cache, 200",
         "/api/live, /api/orders/live, 400"
     })
     void a_response_has_the_security_headers_and_is_timed(String path, String name, String status) {

@@ -12,7 +12,7 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
 import com.winemall.settings.Look;
-import com.winemall.settings.SharedRead;
+import com.winemall.settings.MicroCacheRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -87,7 +87,7 @@ class SettingsIT {
     }
 
     @Test
-    void a_read_for_many_adults_with_the_token_of_one_is_marked_as_shared() {
+    void a_read_for_many_adults_with_the_token_of_one_has_the_micro_cache_header() {
         publish(ORDERS, null, null, new AgeRule(AdultsOnly.ACCESS));
         var wine = "/api/products/" + UUID.randomUUID();
         var token = Tokens.ofAnAdult(Client.newCustomer());
@@ -97,8 +97,8 @@ class SettingsIT {
 
         assertThat(List.of(shared, own))
                 .allMatch(it -> it.received("Authorization").equals("Bearer " + token));
-        assertThat(shared.received(SharedRead.HEADER)).isEqualTo("true");
-        assertThat(own.received(SharedRead.HEADER)).isEmpty();
+        assertThat(shared.received(MicroCacheRequest.HEADER)).isEqualTo("true");
+        assertThat(own.received(MicroCacheRequest.HEADER)).isEmpty();
     }
 
     @Test

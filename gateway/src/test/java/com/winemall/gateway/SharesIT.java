@@ -61,7 +61,7 @@ class SharesIT {
                                         "open-requests",
                                         "watches",
                                         "pages",
-                                        "shared-reads"))
+                                        "micro-cache"))
                         .allMatch(quota -> used(quota) == 0));
     }
 
@@ -194,7 +194,7 @@ class SharesIT {
             FakeBackends.PRODUCTS.script(slow, _ -> Mono.fromFuture(answer));
             send("GET " + slow.replace("/api", ""), "Accept: text/html");
         }
-        await().until(() -> used("shared-reads") == 8.0 / 48);
+        await().until(() -> used("micro-cache") == 8.0 / 48);
         var unknown = "/products/" + UUID.randomUUID();
 
         // Only a call to the service shows that there is no such wine.

@@ -18,7 +18,7 @@ import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.settings.SharedRead;
+import com.winemall.settings.MicroCacheRequest;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.util.Collections;
@@ -100,7 +100,7 @@ class WineStatusIT {
         http.get()
                 .uri("/api/products/" + wine)
                 .header("Authorization", "Bearer " + admin)
-                .header(SharedRead.HEADER, "true")
+                .header(MicroCacheRequest.HEADER, "true")
                 .exchange()
                 .expectStatus()
                 .isNotFound();

@@ -9,7 +9,7 @@ import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.QuotaFactory;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.SharedRead;
+import com.winemall.settings.MicroCacheRequest;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
@@ -29,7 +29,7 @@ import reactor.util.context.ContextView;
 @Component
 public class MicroCache {
 
-    private static final Duration SHARED_FOR = Duration.ofSeconds(1);
+    private static final Duration TIME_TO_LIVE = Duration.ofSeconds(1);
     private static final int PATHS_MAX = 1_000;
 
     /// A bulkhead for cache misses, because document requests have no rate limit. Fetches for
@@ -42,7 +42,7 @@ public class MicroCache {
     private static final Duration RECENT = Duration.ofSeconds(15);
 
     private final Cache<String, Mono<ServiceClient.Response>> answers =
-            Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(SHARED_FOR).build();
+            Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(TIME_TO_LIVE).build();
     private final Cache<String, ServiceClient.Response> recent =
             Caffeine.newBuilder().maximumSize(PATHS_MAX).expireAfterWrite(RECENT).build();
     private final Quota running;
@@ -50,7 +50,7 @@ public class MicroCache {
     private final CurrentSettings settings;
 
     MicroCache(ServiceClient calls, CurrentSettings settings, QuotaFactory quotas) {
-        this.running = quotas.create("shared-reads", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
+        this.running = quotas.create("micro-cache", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
         this.calls = calls;
         this.settings = settings;
     }
@@ -78,7 +78,7 @@ public class MicroCache {
         return CachedResource.at(path)
                 .filter(resource -> mayRead(resource, AccessLevel.of(reader)))
                 .map(resource ->
-                        Mono.deferContextual(context -> shared(resource, path, reader, context)))
+                        Mono.deferContextual(context -> cached(resource, path, reader, context)))
                 .orElseGet(Mono::empty);
     }
 
@@ -131,7 +131,7 @@ public class MicroCache {
                         ? Map.of(
                                 HttpHeaders.AUTHORIZATION,
                                 "Bearer " + reader.getTokenValue(),
-                                SharedRead.HEADER,
+                                MicroCacheRequest.HEADER,
                                 "true")
                         : Map.of();
         return calls.get(new Upstream(resource.service, TimeoutProfile.LIVE), path, headers)
@@ -145,7 +145,7 @@ public class MicroCache {
     }
 
     /// A refusal is thrown instead of being cached, so it reaches no other reader of this path.
-    private Mono<ServiceClient.Response> shared(
+    private Mono<ServiceClient.Response> cached(
             CachedResource resource, String path, @Nullable Jwt reader, ContextView context) {
         return answers.get(
                 path,

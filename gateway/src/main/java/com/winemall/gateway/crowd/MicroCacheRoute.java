@@ -32,7 +32,7 @@ class MicroCacheRoute implements DirectRoute {
 
     @Override
     public String name() {
-        return "shared";
+        return "micro-cache";
     }
 
     @Override

@@ -9,7 +9,7 @@ import com.winemall.product.catalogue.ProductsStored.Indexing;
 import com.winemall.product.stock.OpenOrderRepository;
 import com.winemall.product.stock.ReviewStockHandler;
 import com.winemall.settings.Gtin;
-import com.winemall.settings.SharedRead;
+import com.winemall.settings.MicroCacheRequest;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.InvalidField;
@@ -140,7 +140,7 @@ class ProductController {
     Product one(@PathVariable UUID id, @Nullable Caller caller, HttpServletRequest request) {
         var product = found(new ProductId(id));
         boolean isForStaff =
-                caller != null && caller.isStaff() && request.getHeader(SharedRead.HEADER) == null;
+                caller != null && caller.isStaff() && request.getHeader(MicroCacheRequest.HEADER) == null;
         if (product.wine().status() == WineStatus.DRAFT
                 && !isForStaff
                 && !usage.disclose(product.id())) {

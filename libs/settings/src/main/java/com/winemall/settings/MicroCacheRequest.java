@@ -2,9 +2,9 @@ package com.winemall.settings;
 
 /// Marks a request whose response the gateway shares between clients. The service then leaves out
 /// what only staff may see, even if the request has the token of a staff member.
-public final class SharedRead {
+public final class MicroCacheRequest {
 
-    public static final String HEADER = "X-Shared-Read";
+    public static final String HEADER = "X-Micro-Cache";
 
-    private SharedRead() {}
+    private MicroCacheRequest() {}
 }
