@@ -1,7 +1,7 @@
 # Defaults of all services. A service's application.yaml contains only what differs.
 spring:
   threads.virtual.enabled: true
-  # Number of timers that can run at the same time.
+  # Number of scheduled tasks that can run at the same time.
   task.scheduling.pool.size: 8
   main.banner-mode: "off"
   # Longer than the longest request, which may wait for 30 s (Prefer: wait).
@@ -137,7 +137,7 @@ management:
     liveness.include: [livenessState, consumers]
     readiness.include: [readinessState, db]
   health.defaults.enabled: true
-  # The gateway decides which requests are traced (winemall.tracing.sampled); timers and probes are
+  # The gateway decides which requests are traced (winemall.tracing.sampled); scheduled tasks and probes are
   # not. Spans are exported to OTEL_EXPORTER_OTLP_TRACES_ENDPOINT, if it is set.
   tracing:
     sampling.probability: 0.0
@@ -148,7 +148,7 @@ management:
   metrics.tags.service: ${spring.application.name}
   # Keeps a sorted list of running requests, which costs too much for each request.
   metrics.observations.ignored-meters: [long-task-timer]
-  # Otherwise each run of a timer creates a span that is never sampled.
+  # Otherwise each run of a scheduled task creates a span that is never sampled.
   observations.enable.tasks.scheduled: false
 
 springdoc:

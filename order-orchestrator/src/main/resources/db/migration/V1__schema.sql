@@ -2,7 +2,7 @@
 
 -- Sagas ------------------------------------------------------------------------------------------
 
--- One row for each order. What operators search for and what the timer needs are columns, and the
+-- One row for each order. What operators search for and what the polling job needs are columns, and the
 -- rest is in data. A batch updates neighbouring sagas together, so heap-only (HOT) updates need half
 -- of each page.
 create table saga (
@@ -10,7 +10,7 @@ create table saga (
     customer_id        uuid        not null,
     definition_version integer     not null, -- a saga ends with the steps that it began with
     state              text        not null,
-    due_at             timestamptz,          -- when the timer acts; null if the saga only waits
+    due_at             timestamptz,          -- when the polling job acts; null if the saga only waits
     attempts           integer     not null, -- of the pending command
     reason             text,                 -- why the order is cancelled
     paused             boolean     not null,

@@ -274,7 +274,7 @@ create table product_import (
     -- The rows that have faults or warnings.
     remarks    jsonb       not null,
     started_at timestamptz not null,
-    ended_at   timestamptz, -- null while the timer has work
+    ended_at   timestamptz, -- null while the polling job has work
     constraint product_import_status_is_known
         check (status in ('RUNNING', 'DONE', 'CANCELLED', 'PUBLISHING', 'UNDOING', 'UNDONE'))
 );

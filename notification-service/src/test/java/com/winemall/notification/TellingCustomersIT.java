@@ -59,7 +59,7 @@ class TellingCustomersIT {
     private final RestTestClient http;
     private final JdbcClient jdbc;
     private final MailSending sending;
-    private final ReminderJob timer;
+    private final ReminderJob job;
 
     /// Each test has a release, a wine and a group of its own.
     private final SaleId release = new SaleId(UUID.randomUUID());
@@ -71,10 +71,10 @@ class TellingCustomersIT {
     private final Instant now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
 
     TellingCustomersIT(
-            @LocalServerPort int port, JdbcClient jdbc, ReminderJob timer, MailSending sending) {
+            @LocalServerPort int port, JdbcClient jdbc, ReminderJob job, MailSending sending) {
         this.sending = sending;
         this.jdbc = jdbc;
-        this.timer = timer;
+        this.job = job;
         // Spring would choose Apache's client, which repeats a request after a 503.
         http =
                 RestTestClient.bindToServer(new JdkClientHttpRequestFactory())
@@ -82,14 +82,14 @@ class TellingCustomersIT {
                         .build();
     }
 
-    /// The tests run these timers themselves. A scheduled run could read a release before a test
+    /// The tests run these polling jobs themselves. A scheduled run could read a release before a test
     /// changes it, and act on it afterwards.
     @BeforeEach
     void cancel_the_scheduled_runs(
             @Autowired ScheduledAnnotationBeanPostProcessor schedules,
             @Autowired AnnouncementCorrectionJob corrections,
             @Autowired RushGauges gauges) {
-        schedules.postProcessBeforeDestruction(timer, "reminderJob");
+        schedules.postProcessBeforeDestruction(job, "reminderJob");
         schedules.postProcessBeforeDestruction(corrections, "announcementCorrectionJob");
         schedules.postProcessBeforeDestruction(gauges, "rushGauges");
     }
@@ -135,7 +135,7 @@ class TellingCustomersIT {
         assertRush(gauges, meters, 1, 2);
         SERVICES.isDown = false;
         SERVICES.sales.remove(release);
-        timer.run();
+        job.run();
         assertRush(gauges, meters, 1, 2);
 
         TestClock.RUNNING.advance(Duration.ofMinutes(15));
@@ -152,7 +152,7 @@ class TellingCustomersIT {
         subscribe(customer);
 
         opensIn(Duration.ofMinutes(10));
-        timer.run();
+        job.run();
 
         var facts =
                 JsonMapper.shared()
@@ -179,11 +179,11 @@ class TellingCustomersIT {
                 .param(lostAnOrder.value())
                 .update();
 
-        timer.run();
+        job.run();
         assertThat(kindsTo(asked)).isEmpty();
         opensIn(Duration.ofMinutes(10));
-        timer.run();
-        timer.run();
+        job.run();
+        job.run();
 
         assertThat(List.of(asked, subscribed, both))
                 .allSatisfy(it -> assertThat(kindsTo(it)).containsExactly("RELEASE_REMINDER"));
@@ -204,13 +204,13 @@ class TellingCustomersIT {
         askForReminder(customer);
 
         opensIn(Duration.ofDays(2));
-        timer.run();
+        job.run();
         assertThat(mail(customer, 1).text()).contains("This release has been rescheduled");
         opensIn(Duration.ofDays(1));
-        timer.run();
+        job.run();
 
         assertThat(mail(customer, 2).subject()).endsWith("New time: Barolo");
-        timer.run();
+        job.run();
         assertThat(kindsTo(customer)).hasSize(2);
     }
 
@@ -221,12 +221,12 @@ class TellingCustomersIT {
         askForReminder(asked);
         subscribe(subscribed);
         SERVICES.isDown = true;
-        timer.run();
+        job.run();
         assertThat(kindsTo(asked)).isEmpty();
 
         SERVICES.isDown = false;
         store(now.plus(Duration.ofMinutes(10)), "The ship is late.");
-        timer.run();
+        job.run();
 
         assertThat(kindsTo(asked)).containsExactly("SALE_CANCELLED");
         assertThat(mail(asked, 1).text())
@@ -245,7 +245,7 @@ class TellingCustomersIT {
         askForReminder(asked);
 
         SERVICES.sales.remove(release);
-        timer.run();
+        job.run();
 
         assertThat(mail(asked, 1).subject()).endsWith("Sale cancelled: Barolo");
         call(PUT, reminder(), TestTokens.customer(asked), null, 404);

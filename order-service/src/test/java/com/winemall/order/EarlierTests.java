@@ -15,7 +15,7 @@ final class EarlierTests implements BeforeEachCallback {
     /// An ended order without a due time counts as answered, so the time is only moved.
     private static final String NEVER = "'9000-01-01Z'";
 
-    /// A row that a timer has locked is left for the next time, which avoids deadlocks.
+    /// A row that a polling job has locked is left for the next time, which avoids deadlocks.
     private static final String MOVE =
             """
             update %1$s set %2$s = %3$s

@@ -268,7 +268,7 @@ class OrderingIT {
                                     .size();
 
             TestClock.RUNNING.advance(OrderTimes.STANDARD.outcomeTimeout());
-            // The timer runs four times a second.
+            // The polling job runs four times a second.
             await().pollInSameThread()
                     .during(Duration.ofSeconds(1))
                     .until(() -> sent.getAsInt() == 1);

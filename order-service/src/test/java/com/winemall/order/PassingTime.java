@@ -6,7 +6,7 @@ import com.winemall.test.TestClock;
 import java.time.Duration;
 import org.awaitility.core.ConditionFactory;
 
-/// Waits for a result that takes several runs of timers, with messages between them.
+/// Waits for a result that takes several runs of polling jobs, with messages between them.
 public final class PassingTime {
 
     private PassingTime() {}

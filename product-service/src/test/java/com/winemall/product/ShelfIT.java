@@ -274,7 +274,7 @@ class ShelfIT {
     }
 
     @Test
-    void the_ledger_of_a_wine_can_be_written_while_the_timer_writes_its_search_texts() {
+    void the_ledger_of_a_wine_can_be_written_while_the_job_writes_its_search_texts() {
         var wine = add("A", Map.of());
 
         transaction.executeWithoutResult(_ -> {
@@ -297,7 +297,7 @@ class ShelfIT {
         });
     }
 
-    /// Does the work of the timer at once. The timer may hold some of the rows meanwhile.
+    /// Does the work of the polling job at once. The polling job may hold some of the rows meanwhile.
     private void writeSearchTexts() {
         await().until(() -> {
             transaction.executeWithoutResult(_ -> searchTexts.handleDue(searchTexts.batchMax()));

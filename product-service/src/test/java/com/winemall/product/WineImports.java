@@ -63,13 +63,13 @@ final class WineImports {
         return answer("/jobs" + query, file).path("id").asString();
     }
 
-    /// Lets the timer run at once, which does the work.
+    /// Lets the polling job run at once, which does the work.
     JsonNode awaitEnd(String id) {
         TestClock.RUNNING.advance(Duration.ofSeconds(1));
         return awaitEndOfLongWork(id);
     }
 
-    /// Leaves the clock alone, because an advance waits at most a minute for the timer.
+    /// Leaves the clock alone, because an advance waits at most a minute for the polling job.
     JsonNode awaitEndOfLongWork(String id) {
         return await().atMost(Duration.ofMinutes(3))
                 .until(() -> get("/jobs/" + id), job -> job.hasNonNull("endedAt"));

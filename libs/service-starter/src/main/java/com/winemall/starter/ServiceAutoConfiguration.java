@@ -30,7 +30,7 @@ public class ServiceAutoConfiguration {
         return new TimeOrderedEpochFactory(clock)::create;
     }
 
-    /// With virtual threads Spring Boot runs all timers on one scheduler thread: one that waits for
+    /// With virtual threads Spring Boot runs all scheduled tasks on one scheduler thread: one that waits for
     /// Kafka would delay all others.
     @Bean
     @ConditionalOnMissingBean

@@ -116,7 +116,7 @@ class ArchitectureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Corked", "Corks", "CorkTimer"})
+    @ValueSource(strings = {"Corked", "Corks", "CorkSweeper"})
     void finds_names_without_their_role(String culprit) {
         assertThat(violations(NAMES_END_IN_THEIR_ROLE, plantedClass("roles", culprit))).hasSize(1);
     }

@@ -28,7 +28,7 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Tells the customers who got the announcement of a sale when its times change, or when it ends
 /// before it has opened. A correction is an announcement itself, so it needs the customer's consent
-/// and waits for ordinary mails. All instances run this timer, and repeating a run writes no second
+/// and waits for ordinary mails. All instances run this polling job, and repeating a run writes no second
 /// mail.
 @Component
 public class AnnouncementCorrectionJob {

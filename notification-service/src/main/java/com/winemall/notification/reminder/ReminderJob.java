@@ -33,7 +33,7 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Compares the reminders with the releases that order-service has now. A reminder is written only
 /// shortly before it is sent, so it follows a release that was moved without any message about the
-/// move. All instances run this timer, and repeating a run writes no second mail.
+/// move. All instances run this polling job, and repeating a run writes no second mail.
 @Component
 public class ReminderJob {
 

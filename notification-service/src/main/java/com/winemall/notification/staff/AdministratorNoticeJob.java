@@ -27,7 +27,7 @@ import org.springframework.web.client.RestClientException;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Tells all administrators of a change or a fault. Only user-service knows who they are, and a
-/// transaction must not call it, so a notice waits in a row until a timer has asked.
+/// transaction must not call it, so a notice waits in a row until a polling job has asked.
 @Component
 public class AdministratorNoticeJob implements PollingJob {
 

@@ -113,7 +113,7 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
     }
 
     /// An endpoint that has refused one event may take the others, so it waits only for the next
-    /// run of the timer.
+    /// run of the polling job.
     private void backOff(
             WebhookEndpointRepository.Leased endpoint, Attempt.Result result, int earlierFailures) {
         var until =

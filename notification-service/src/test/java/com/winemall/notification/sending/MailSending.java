@@ -5,7 +5,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.springframework.boot.test.context.TestComponent;
 
-/// Lets a test wait for mails without waiting for the next run of the sender's timer.
+/// Lets a test wait for mails without waiting for the next run of the sender's polling job.
 @TestComponent
 public class MailSending {
 

@@ -31,7 +31,7 @@ final class TestSender implements AutoCloseable {
     final MeterRegistry meters = new SimpleMeterRegistry();
 
     final List<String> bounced = new CopyOnWriteArrayList<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final GroupCommit<ClaimedMail, Boolean> starts;
     private final GroupCommit<Attempt, Boolean> results;
     private final MailDeliveryJob sender;
@@ -63,7 +63,7 @@ final class TestSender implements AutoCloseable {
         results.start();
         sender.start();
         var _ =
-                timer.scheduleWithFixedDelay(
+                scheduler.scheduleWithFixedDelay(
                         () -> {
                             sender.handleDue(sender.batchMax());
                             database.transaction.execute(_ -> sweeper.handleDue(1));
@@ -104,7 +104,7 @@ final class TestSender implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.close();
+        scheduler.close();
         sender.stop();
         results.stop();
         starts.stop();

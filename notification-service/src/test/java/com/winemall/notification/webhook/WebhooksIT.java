@@ -455,10 +455,10 @@ class WebhooksIT {
     private double failingEndpoints() {
         var meters = new SimpleMeterRegistry();
         var gauges = new GaugePoller(meters);
-        var timers = new ScheduledTaskRegistrar();
+        var tasks = new ScheduledTaskRegistrar();
         new WebhookGauges(database.jdbc, gauges, meters);
-        gauges.configureTasks(timers);
-        timers.getFixedDelayTaskList().forEach(timer -> timer.getRunnable().run());
+        gauges.configureTasks(tasks);
+        tasks.getFixedDelayTaskList().forEach(task -> task.getRunnable().run());
         return meters.get("winemall.webhook.endpoints.failing").gauge().value();
     }
 }

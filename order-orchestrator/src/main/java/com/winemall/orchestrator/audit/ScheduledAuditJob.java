@@ -23,7 +23,7 @@ class ScheduledAuditJob {
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(1);
 
     private final AuditLeaseRepository jobs;
-    private final TaskScheduler timers;
+    private final TaskScheduler scheduler;
     private final ShopAudit audit;
     private final AuditCheckpointRepository progress;
     private final AuditResultHandler conclusion;
@@ -34,7 +34,7 @@ class ScheduledAuditJob {
 
     ScheduledAuditJob(
             AuditLeaseRepository jobs,
-            TaskScheduler timers,
+            TaskScheduler scheduler,
             ShopAudit audit,
             AuditCheckpointRepository progress,
             AuditResultHandler conclusion,
@@ -43,7 +43,7 @@ class ScheduledAuditJob {
             AuditMetrics metrics,
             AuditSettings settings) {
         this.jobs = jobs;
-        this.timers = timers;
+        this.scheduler = scheduler;
         this.audit = audit;
         this.progress = progress;
         this.conclusion = conclusion;
@@ -61,7 +61,7 @@ class ScheduledAuditJob {
             return false;
         }
         jobs.request(kind);
-        var _ = timers.schedule(this::runIfDue, timers.getClock().instant());
+        var _ = scheduler.schedule(this::runIfDue, scheduler.getClock().instant());
         return true;
     }
 
@@ -78,7 +78,7 @@ class ScheduledAuditJob {
     private void run(AuditLeaseRepository.Job job, AuditTiming timing) {
         var percent = new AtomicInteger();
         var renewals =
-                timers.scheduleWithFixedDelay(
+                scheduler.scheduleWithFixedDelay(
                         () -> jobs.renew(job, percent.get()), RENEWAL_INTERVAL);
         try {
             var authorization = token.renewing();

@@ -58,7 +58,7 @@ class ScheduledAuditJobIT {
     private static final String SECRET = "a secret that is long enough for a test";
 
     private final AuditLeaseRepository jobs;
-    private final TaskScheduler timers;
+    private final TaskScheduler scheduler;
     private final TestClock clock;
     private final SagaFactReader sagas;
     private final AuditResultRepository results;
@@ -70,7 +70,7 @@ class ScheduledAuditJobIT {
 
     ScheduledAuditJobIT(
             AuditLeaseRepository jobs,
-            TaskScheduler timers,
+            TaskScheduler scheduler,
             TestClock clock,
             SagaFactReader sagas,
             AuditResultRepository results,
@@ -78,7 +78,7 @@ class ScheduledAuditJobIT {
             JdbcClient jdbc,
             @LocalServerPort int port) {
         this.jobs = jobs;
-        this.timers = timers;
+        this.scheduler = scheduler;
         this.clock = clock;
         this.sagas = sagas;
         this.results = results;
@@ -428,7 +428,7 @@ class ScheduledAuditJobIT {
         var progress = new AuditCheckpointRepository(jdbc, findings, clock);
         return new ScheduledAuditJob(
                 jobs,
-                timers,
+                scheduler,
                 new ShopAudit(services.clients(), sagas, clock),
                 progress,
                 new AuditResultHandler(List.of(), findings, results, progress, services.clients()),

@@ -161,7 +161,7 @@ class EarlyReplyIT {
                 .list();
     }
 
-    /// The timer sends the replies before it commits their deletion.
+    /// The polling job sends the replies before it commits their deletion.
     private void awaitNoneKept() {
         await().untilAsserted(() -> assertThat(kept()).isZero());
     }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/// While the shop is closed, this timer moves the deadlines to pay and to collect, so that
+/// While the shop is closed, this polling job moves the deadlines to pay and to collect, so that
 /// customers learn them at once. An order that it has missed is moved when it becomes due.
 @Component
 class OrderHolidayJob implements PollingJob {

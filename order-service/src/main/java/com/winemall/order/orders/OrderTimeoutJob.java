@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// The timer that calls [LockedOrder#handleDue] for each order that is due.
+/// The polling job that calls [LockedOrder#handleDue] for each order that is due.
 @Component
 class OrderTimeoutJob implements PollingJob {
 

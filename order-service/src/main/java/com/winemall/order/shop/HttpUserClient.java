@@ -30,7 +30,7 @@ import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
 /// Looks users up in user-service, for requests of staff and for invoices. Customers' requests
-/// and the timers of orders do not depend on user-service.
+/// and the polling jobs of orders do not depend on user-service.
 @Component
 class HttpUserClient implements UserClient, UserDirectoryClient {
 

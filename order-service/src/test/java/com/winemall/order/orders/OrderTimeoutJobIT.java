@@ -34,14 +34,14 @@ class OrderTimeoutJobIT {
     private static final int BATCH_MAX = 500;
 
     private final JdbcClient jdbc;
-    private final OrderTimeoutJob timer;
+    private final OrderTimeoutJob job;
     private final TransactionOperations transaction;
     private final TestTopic<OrderEvent> events = TestTopic.open(Topics.ORDER_EVENTS);
     private final CustomerId customer = new CustomerId(UUID.randomUUID());
 
-    OrderTimeoutJobIT(JdbcClient jdbc, OrderTimeoutJob timer, TransactionOperations transaction) {
+    OrderTimeoutJobIT(JdbcClient jdbc, OrderTimeoutJob job, TransactionOperations transaction) {
         this.jdbc = jdbc;
-        this.timer = timer;
+        this.job = job;
         this.transaction = transaction;
     }
 
@@ -93,7 +93,7 @@ class OrderTimeoutJobIT {
     private void handleAllDue() {
         int handled;
         do {
-            handled = transaction.execute(_ -> timer.handleDue(BATCH_MAX));
+            handled = transaction.execute(_ -> job.handleDue(BATCH_MAX));
         } while (handled == BATCH_MAX);
     }
 

@@ -302,7 +302,7 @@ class DataLossGateIT {
         var heartbeat =
                 """
                 {"database":"%1$s","hasOpenLoss":%2$s,"lastLossAt":%3$s,
-                 "heartbeat":{"instance":"%1$s","writer":"TIMER","number":1,"at":"2026-03-05T04:00:00Z"}}
+                 "heartbeat":{"instance":"%1$s","writer":"SCHEDULER","number":1,"at":"2026-03-05T04:00:00Z"}}
                 """
                         .formatted(
                                 UUID.randomUUID(),

@@ -259,7 +259,7 @@ class ProductController {
         var productIds = body.ids().stream().map(ProductId::new).toList();
         var change = new ProductChange(JsonMapper.shared().valueToTree(body.change()));
         refuse(change.refusals());
-        transaction.executeWithoutResult(_ -> apply(productIds, change, Indexing.BY_TIMER));
+        transaction.executeWithoutResult(_ -> apply(productIds, change, Indexing.BY_JOB));
     }
 
     private void apply(List<ProductId> productIds, ProductChange change, Indexing indexing) {

@@ -12,6 +12,6 @@ public record ProductsStored(
     /// one by its earlier words.
     public enum Indexing {
         NOW,
-        BY_TIMER
+        BY_JOB
     }
 }

@@ -33,7 +33,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Keeps the imports that run in the background, and is the timer that stores, publishes and undoes
+/// Keeps the imports that run in the background, and is the polling job that stores, publishes and undoes
 /// them in batches. The transaction that handles a batch also marks it as handled, so work that is
 /// interrupted goes on with the next batch, on any instance.
 @Repository
@@ -53,9 +53,9 @@ class BackgroundImportJob implements PollingJob {
              where d.import_id = product_import.id) as incomplete
             """;
 
-    /// The timer holds this advisory lock while it stores a batch. PostgreSQL then grants the lock
+    /// The polling job holds this advisory lock while it stores a batch. PostgreSQL then grants the lock
     /// to a waiting cancellation, which therefore runs before the next batch. With a row lock, the
-    /// timer could lock the row again before the cancellation does.
+    /// polling job could lock the row again before the cancellation does.
     private static final String BATCH_LOCK = "hashtext('batch of an import')";
 
     private final ImportedWineRepository imported;
@@ -379,7 +379,7 @@ class BackgroundImportJob implements PollingJob {
                 .log("work on an import of wines ended");
     }
 
-    /// The import that the timer works on.
+    /// The import that the polling job works on.
     record Work(UUID id, Status status, int waiting, int wines, boolean asDrafts) {
 
         boolean is(UUID importId, Status wanted) {

@@ -47,7 +47,7 @@ class ImportWriter {
                     ProductSheet.STATUS,
                     ProductSheet.FOR_SALE);
 
-    /// For imports with more steps than this, a timer writes the search terms later, because they
+    /// For imports with more steps than this, a polling job writes the search terms later, because they
     /// take much longer than the wines.
     private static final int SMALL_IMPORT_MAX = 100;
 
@@ -118,7 +118,7 @@ class ImportWriter {
             }
         }
         var now = clock.instant();
-        var indexing = stepsOfImport > SMALL_IMPORT_MAX ? Indexing.BY_TIMER : Indexing.NOW;
+        var indexing = stepsOfImport > SMALL_IMPORT_MAX ? Indexing.BY_JOB : Indexing.NOW;
         products.addAll(added, now, indexing);
         products.changeAll(changed, now, indexing);
         // This comes last, because orders of these wines wait from here until the commit.

@@ -34,7 +34,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes the texts and terms by which products are searched and sorted. A timer catches up on
+/// Writes the texts and terms by which products are searched and sorted. A polling job catches up on
 /// products that a migration, a large import or a changed term has left without them.
 @Component
 class SearchIndexJob implements PollingJob {
@@ -78,7 +78,7 @@ class SearchIndexJob implements PollingJob {
         """;
     }
 
-    /// The timer pauses while a list of wines is imported, because it would take most of the
+    /// The polling job pauses while a list of wines is imported, because it would take most of the
     /// processor from the import and the shop.
     ///
     /// The lock is not `for update`, which would make the foreign key of a stock movement wait, and
@@ -104,7 +104,7 @@ class SearchIndexJob implements PollingJob {
         return due.size();
     }
 
-    /// Makes the timer write the texts of the products that have one of these names.
+    /// Makes the polling job write the texts of the products that have one of these names.
     @EventListener
     public void outdate(TermsChanged changed) {
         jdbc.sql(
@@ -127,7 +127,7 @@ class SearchIndexJob implements PollingJob {
                     stored.products().entrySet().stream()
                             .map(it -> asEntered(it.getKey(), it.getValue()))
                             .toList(),
-                    Indexing.BY_TIMER);
+                    Indexing.BY_JOB);
         }
     }
 

@@ -41,7 +41,7 @@ public final class Shop implements AutoCloseable {
         new SampleShop(gateway, merchant.login().token(), TestClock.RUNNING, out).fill();
     }
 
-    /// Waits for a result that the services reach by their messages and timers.
+    /// Waits for a result that the services reach by their messages and polling jobs.
     public static ConditionFactory eventually() {
         return await().atMost(TIMEOUT).pollInSameThread();
     }
@@ -73,7 +73,7 @@ public final class Shop implements AutoCloseable {
         return TestClock.now();
     }
 
-    /// Lets time pass for the whole shop, and runs the timers that become due.
+    /// Lets time pass for the whole shop, and runs the polling jobs that become due.
     public void advanceClock(Duration by) {
         TestClock.RUNNING.advance(by);
     }

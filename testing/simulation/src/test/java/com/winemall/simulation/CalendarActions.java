@@ -15,7 +15,7 @@ final class CalendarActions {
                     new Action("plan a holiday", 2, CalendarActions::planHoliday),
                     new Action("end a holiday", 1, CalendarActions::endHoliday));
 
-    /// The timers run this often while days pass, and whenever a holiday begins or ends.
+    /// The polling jobs run this often while days pass, and whenever a holiday begins or ends.
     private static final Duration TICK = Duration.ofHours(12);
 
     private CalendarActions() {}
@@ -37,7 +37,7 @@ final class CalendarActions {
                             .orElseThrow();
             turn.laws().timePasses(Duration.between(now, next));
             shop.goTo(next);
-            shop.runTimers();
+            shop.runJobs();
             turn.laws().checkDeadlines();
         }
     }

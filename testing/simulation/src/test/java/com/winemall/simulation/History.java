@@ -110,7 +110,7 @@ final class History {
                                     orders.get(step.order),
                                     new Random(step.dice),
                                     story));
-            shop.runTimers();
+            shop.runJobs();
             laws.check();
             notificationLaws.check();
         } catch (RuntimeException e) {

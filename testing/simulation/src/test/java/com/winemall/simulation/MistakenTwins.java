@@ -67,7 +67,7 @@ record MistakenTwins(OrderNotes original, Place place, Ending ending) {
                                                     CancelReason.CUSTOMER_REQUEST, null)));
             case LAPSE -> {
                 shop.goTo(shop.now().plus(MoneyActions.TIME_TO_PAY).plus(Duration.ofDays(1)));
-                shop.runTimers();
+                shop.runJobs();
             }
         }
         return List.of(

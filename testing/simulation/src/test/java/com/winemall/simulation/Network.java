@@ -104,7 +104,7 @@ final class Network {
         }
     }
 
-    /// Runs a transaction that is not redelivered: a request, a timer, a response. The process may
+    /// Runs a transaction that is not redelivered: a request, a polling job, a response. The process may
     /// crash before the commit, or after it and before sending; then the sweepers send the rest.
     void act(Supplier<SimulatedService.Following> action) {
         if (happens(4)) {

@@ -122,8 +122,8 @@ final class SaleActions {
         var live = sale.orders().stream().filter(it -> !it.status().isEnded()).toList();
         turn.tell("The merchant cancels the %s of the %s.", wine, nameOf(sale));
         shop.run(sale.changeOffer(it -> it.rules().cancel(item.id(), "Corked.")));
-        shop.runTimersOf(sale);
-        shop.runTimersOf(sale);
+        shop.runJobsOf(sale);
+        shop.runJobsOf(sale);
         live.forEach(it -> turn.laws().wineWasCancelled(shop.notesOf(it.id()), wine));
     }
 

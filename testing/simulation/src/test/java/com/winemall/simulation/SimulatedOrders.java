@@ -61,7 +61,7 @@ import java.util.stream.Stream;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ReflectionUtils;
 
-/// The tables, timers and leases of order-service, around the real [OrderBatch], [PaymentSteps] and
+/// The tables, polling jobs and leases of order-service, around the real [OrderBatch], [PaymentSteps] and
 /// [RefundSteps].
 final class SimulatedOrders implements SimulatedService {
 
@@ -474,7 +474,7 @@ final class SimulatedOrders implements SimulatedService {
         }
     }
 
-    /// Whether no timer has anything left to do.
+    /// Whether no polling job has anything left to do.
     boolean isSettled() {
         return orders.values().stream().allMatch(it -> it.dueAt() == null && !it.awaitsPayment())
                 && payments.values().stream().allMatch(it -> it.dueAt() == null)

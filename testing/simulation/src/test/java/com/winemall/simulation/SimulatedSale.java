@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The tables and the timer of one offer, around the real [LockedOffer] and [LockedShare]. They are
+/// The tables and the polling job of one offer, around the real [LockedOffer] and [LockedShare]. They are
 /// in the database of the [SimulatedOrders].
 final class SimulatedSale implements SimulatedService {
 
@@ -86,7 +86,7 @@ final class SimulatedSale implements SimulatedService {
         return change(item(reply.saleId()), locked -> locked.allotment().apply(reply));
     }
 
-    /// The real timer goes on while something is due; this one takes a step for each item.
+    /// The real polling job goes on while something is due; this one takes a step for each item.
     Following tick() {
         var following = Following.nothing();
         for (int i = 0; i < items.size() && items.stream().anyMatch(this::isDue); i++) {

@@ -208,22 +208,22 @@ final class SimulatedShop {
         goTo(now().plus(MOMENT));
     }
 
-    /// Lets each timer do what is due.
-    void runTimers() {
+    /// Lets each polling job do what is due.
+    void runJobs() {
         if (!isOpen()) {
             run(orders.tickHoliday());
             sales.values().forEach(sale -> run(sale.change(LockedSale::skipClosedDays)));
         }
-        sales.values().forEach(this::runTimersOf);
+        sales.values().forEach(this::runJobsOf);
         run(orders.tick().and(orders.tickCalls()).and(stock.tick()));
     }
 
-    void runTimersOf(SimulatedSale sale) {
+    void runJobsOf(SimulatedSale sale) {
         formerCustomers.forEach(it -> sale.ballot.former.add(it.id()));
         do {
             run(sale.tick().and(sale.pool.write()));
         } while (sale.isBallotDue());
-        // The timer takes the wines that were cancelled out of the orders, as staff would.
+        // The polling job takes the wines that were cancelled out of the orders, as staff would.
         for (var order : sale.orders()) {
             var own = notesOf(order.id());
             var gone = cancelledWines(own).minus(cancelledWines(own).among(Bottles.in(order)));

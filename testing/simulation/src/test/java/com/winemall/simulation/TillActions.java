@@ -128,7 +128,7 @@ final class TillActions {
         report(shop, shop.stock.correct(wine.id(), counted - shop.inBooks(wine)));
     }
 
-    /// An allocation lowers the share of an order that has lost its bottles at its timer's next
+    /// An allocation lowers the share of an order that has lost its bottles at its polling job's next
     /// turn. [SaleWorld] has the customers who order again before that.
     private static void report(SimulatedShop shop, SimulatedService.Following change) {
         shop.run(change);

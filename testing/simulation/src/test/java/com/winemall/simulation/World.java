@@ -252,7 +252,7 @@ final class World {
         }
     }
 
-    /// Timers can stop.
+    /// Polling jobs can stop.
     private boolean isQuiet() {
         return plans == 0
                 && orders.all().stream().allMatch(it -> it.offline().surplus() == 0)
@@ -566,7 +566,7 @@ final class World {
                     "was told so often it is refunded: " + told.timesRefunded(id));
         }
         if (!isQuiet()) {
-            throw new Violation("a timer still has work");
+            throw new Violation("a polling job still has work");
         }
         if (stock.held() != 0 || stock.gone() != gone) {
             throw new Violation(

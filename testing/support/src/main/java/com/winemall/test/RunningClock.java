@@ -7,12 +7,12 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.scheduling.TaskScheduler;
 
 /// Gives a service under test [TestClock#RUNNING]. When a test advances that clock, the service's
-/// timers run, and its releases open in Redis. Leases keep the time of the database.
+/// scheduled tasks run, and its releases open in Redis. Leases keep the time of the database.
 @TestConfiguration(proxyBeanMethods = false)
 public class RunningClock {
 
     /// As in `service-defaults.yaml`.
-    private static final int TIMER_THREADS = 8;
+    private static final int SCHEDULER_THREADS = 8;
 
     @Bean
     @Primary
@@ -23,7 +23,7 @@ public class RunningClock {
     @Bean
     TaskScheduler taskScheduler() {
         var scheduler = new TestScheduler(TestClock.RUNNING);
-        scheduler.setPoolSize(TIMER_THREADS);
+        scheduler.setPoolSize(SCHEDULER_THREADS);
         scheduler.setThreadNamePrefix("scheduling-");
         return scheduler;
     }

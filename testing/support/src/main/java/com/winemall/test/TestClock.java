@@ -36,7 +36,7 @@ public final class TestClock extends Clock {
         return RUNNING.instant();
     }
 
-    /// Lets time pass. Each timer of a service with a [RunningClock] then runs once if its interval
+    /// Lets time pass. Each scheduled task of a service with a [RunningClock] then runs once if its interval
     /// has passed, and this method waits for those runs. It does not wait for what they start, such
     /// as messages and calls to providers.
     ///
@@ -47,7 +47,7 @@ public final class TestClock extends Clock {
                     "The running clock cannot go back by " + by.negated());
         }
         advanced.accumulateAndGet(equals(RUNNING) ? inWholeMicros(by) : by, Duration::plus);
-        schedulers.forEach(scheduler -> scheduler.runDueTimers(by));
+        schedulers.forEach(scheduler -> scheduler.runDueTasks(by));
     }
 
     /// Rounds up. A finer time would come back changed from PostgreSQL, in all later tests.

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.support.TaskUtils;
 
-/// Runs the timers of a service at their usual intervals, and also when an interval has passed on
-/// the [TestClock]. As in a shipped service, a timer never runs twice at the same time.
+/// Runs the tasks of a service at their usual intervals, and also when an interval has passed on
+/// the [TestClock]. As in a shipped service, a task never runs twice at the same time.
 final class TestScheduler extends ThreadPoolTaskScheduler {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final TestClock clock;
-    private final Map<Timer, ScheduledFuture<?>> timers = new ConcurrentHashMap<>();
+    private final Map<RepeatingTask, ScheduledFuture<?>> tasks = new ConcurrentHashMap<>();
 
     TestScheduler(TestClock clock) {
         this.clock = clock;
@@ -28,14 +28,14 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
-        var timer = new Timer(task, delay);
-        return remembered(timer, super.scheduleWithFixedDelay(timer, delay));
+        var repeating = new RepeatingTask(task, delay);
+        return remembered(repeating, super.scheduleWithFixedDelay(repeating, delay));
     }
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
-        var timer = new Timer(task, delay);
-        return remembered(timer, super.scheduleWithFixedDelay(timer, start, delay));
+        var repeating = new RepeatingTask(task, delay);
+        return remembered(repeating, super.scheduleWithFixedDelay(repeating, start, delay));
     }
 
     @Override
@@ -44,39 +44,39 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
         super.shutdown();
     }
 
-    /// Runs the timers whose interval is not longer than the time that has passed, or has ended
-    /// with it. A timer that fails is logged, as it is at its usual runs.
-    void runDueTimers(Duration passed) {
+    /// Runs the tasks whose interval is not longer than the time that has passed, or has ended
+    /// with it. A task that fails is logged, as it is at its usual runs.
+    void runDueTasks(Duration passed) {
         if (!isRunning()) {
             return;
         }
-        timers.values().removeIf(ScheduledFuture::isCancelled);
-        var known = Set.copyOf(timers.keySet());
-        runAll(known.stream().filter(timer -> timer.isDueAfter(passed)));
-        // These runs have started the timers of the polling jobs that have become due.
-        runAll(timers.keySet().stream().filter(timer -> !known.contains(timer)));
+        tasks.values().removeIf(ScheduledFuture::isCancelled);
+        var known = Set.copyOf(tasks.keySet());
+        runAll(known.stream().filter(repeating -> repeating.isDueAfter(passed)));
+        // These runs have scheduled the polling jobs that have become due.
+        runAll(tasks.keySet().stream().filter(repeating -> !known.contains(repeating)));
     }
 
-    private void runAll(Stream<Timer> due) {
+    private void runAll(Stream<RepeatingTask> due) {
         var runs =
-                due.map(timer -> TaskUtils.decorateTaskWithErrorHandler(timer, null, true))
+                due.map(repeating -> TaskUtils.decorateTaskWithErrorHandler(repeating, null, true))
                         .map(this::submitCompletable)
                         .toArray(CompletableFuture<?>[]::new);
         CompletableFuture.allOf(runs).orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    private ScheduledFuture<?> remembered(Timer timer, ScheduledFuture<?> runs) {
-        timers.put(timer, runs);
+    private ScheduledFuture<?> remembered(RepeatingTask repeating, ScheduledFuture<?> runs) {
+        tasks.put(repeating, runs);
         return runs;
     }
 
-    private final class Timer implements Runnable {
+    private final class RepeatingTask implements Runnable {
 
         private final Runnable task;
         private final Duration interval;
         private volatile Instant startedAt = clock.instant();
 
-        Timer(Runnable task, Duration interval) {
+        RepeatingTask(Runnable task, Duration interval) {
             this.task = task;
             this.interval = interval;
         }

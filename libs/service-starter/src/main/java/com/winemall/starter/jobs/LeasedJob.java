@@ -99,7 +99,7 @@ public abstract class LeasedJob<T> implements PollingJob, SmartLifecycle {
             }
         } catch (RuntimeException e) {
             log.atError()
-                    .addKeyValue("timer", name)
+                    .addKeyValue("job", name)
                     .addKeyValue("id", idOf(row))
                     .setCause(e)
                     .log("leased job failed; retrying when its lease expires");
@@ -151,7 +151,7 @@ public abstract class LeasedJob<T> implements PollingJob, SmartLifecycle {
         try {
             if (!stopped.awaitTermination(lease.toMillis(), TimeUnit.MILLISECONDS)) {
                 log.atWarn()
-                        .addKeyValue("timer", name)
+                        .addKeyValue("job", name)
                         .log("stopped with calls in flight; retrying when their leases expire");
             }
         } catch (InterruptedException _) {

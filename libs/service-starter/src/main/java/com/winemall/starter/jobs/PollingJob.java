@@ -8,7 +8,7 @@ import java.time.Duration;
 /// retried at the next interval.
 public interface PollingJob {
 
-    /// The name of this job. Logs and metrics have it as `timer`.
+    /// The name of this job. Logs have it as `job`, and metrics as `name`.
     String jobName();
 
     /// Returns an SQL condition that is true whenever [#handleDue] has work. It may also be true

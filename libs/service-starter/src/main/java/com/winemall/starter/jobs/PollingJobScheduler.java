@@ -31,7 +31,7 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Runs the timer of each [PollingJob] while the job's condition holds (ADR 106). One statement
+/// Runs each [PollingJob] while the job's condition holds (ADR 106). One statement
 /// checks the conditions of all jobs of the service, so a job without work costs no transaction and
 /// wakes no thread.
 final class PollingJobScheduler implements SchedulingConfigurer {
@@ -55,7 +55,7 @@ final class PollingJobScheduler implements SchedulingConfigurer {
     private final MeterRegistry meters;
     private final Clock clock;
 
-    private final List<JobTimer> timers = new ArrayList<>();
+    private final List<ScheduledJob> scheduledJobs = new ArrayList<>();
     private @Nullable ScheduledFuture<?> busyChecks;
     private List<Boolean> lastResult = List.of();
     private long sameResults;
@@ -78,7 +78,7 @@ final class PollingJobScheduler implements SchedulingConfigurer {
 
     @Override
     public void configureTasks(ScheduledTaskRegistrar registrar) {
-        jobs.forEach(job -> timers.add(new JobTimer(job)));
+        jobs.forEach(job -> scheduledJobs.add(new ScheduledJob(job)));
         registrar.addFixedDelayTask(this::check, IDLE_INTERVAL);
     }
 
@@ -88,16 +88,16 @@ final class PollingJobScheduler implements SchedulingConfigurer {
         sameResults = areDue.equals(lastResult) ? sameResults + 1 : 0;
         lastResult = areDue;
         try {
-            for (int i = 0; i < timers.size(); i++) {
+            for (int i = 0; i < scheduledJobs.size(); i++) {
                 if (areDue.get(i)) {
-                    timers.get(i).start();
+                    scheduledJobs.get(i).start();
                 } else {
-                    timers.get(i).stop(now);
+                    scheduledJobs.get(i).stop(now);
                 }
             }
             setBusy(sameResults < CHECKS_UNTIL_IDLE);
         } catch (TaskRejectedException e) {
-            log.atDebug().setCause(e).log("timer not started: the service is shutting down");
+            log.atDebug().setCause(e).log("polling job not scheduled: the service is shutting down");
         }
     }
 
@@ -105,8 +105,8 @@ final class PollingJobScheduler implements SchedulingConfigurer {
     private List<Boolean> readConditions(Instant now) {
         try {
             var conditions =
-                    timers.stream()
-                            .map(timer -> "(" + timer.job.dueCondition() + ") is true")
+                    scheduledJobs.stream()
+                            .map(scheduled -> "(" + scheduled.job.dueCondition() + ") is true")
                             .collect(Collectors.joining(",\n"));
             var areDue =
                     jdbc.execute(
@@ -122,7 +122,7 @@ final class PollingJobScheduler implements SchedulingConfigurer {
                         .log("failed to check due conditions; running all polling jobs");
             }
             isFailing = true;
-            return Collections.nCopies(timers.size(), true);
+            return Collections.nCopies(scheduledJobs.size(), true);
         }
     }
 
@@ -149,9 +149,9 @@ final class PollingJobScheduler implements SchedulingConfigurer {
         return scheduler.scheduleWithFixedDelay(task, start, interval);
     }
 
-    /// The timer of one job, and its metric `winemall.timer.delay`. The metric grows while runs
+    /// The schedule of one job, and its metric `winemall.polling.job.delay`. The metric grows while runs
     /// fail, while a run hangs, and while rows become due faster than they are handled.
-    private final class JobTimer {
+    private final class ScheduledJob {
 
         private final PollingJob job;
         private final ReentrantLock running = new ReentrantLock();
@@ -159,14 +159,14 @@ final class PollingJobScheduler implements SchedulingConfigurer {
         private volatile long nextRunNanos = System.nanoTime();
         private @Nullable ScheduledFuture<?> runs;
 
-        JobTimer(PollingJob job) {
+        ScheduledJob(PollingJob job) {
             this.job = job;
             TimeGauge.builder(
-                            "winemall.timer.delay",
+                            "winemall.polling.job.delay",
                             () -> clock.millis() - caughtUpMillis,
                             TimeUnit.MILLISECONDS)
                     .description("time since all rows that were due had been handled")
-                    .tag("timer", job.jobName())
+                    .tag("name", job.jobName())
                     .register(meters);
         }
 
@@ -178,7 +178,7 @@ final class PollingJobScheduler implements SchedulingConfigurer {
             }
         }
 
-        /// Does nothing during a run. Otherwise each new timer would block one more thread behind a
+        /// Does nothing during a run. Otherwise each new schedule would block one more thread behind a
         /// run that hangs.
         void stop(Instant now) {
             if (running.isLocked()) {
@@ -198,7 +198,7 @@ final class PollingJobScheduler implements SchedulingConfigurer {
                 caughtUpMillis = clock.millis();
             } catch (RuntimeException e) {
                 log.atError()
-                        .addKeyValue("timer", job.jobName())
+                        .addKeyValue("job", job.jobName())
                         .setCause(e)
                         .log("polling job failed; retrying at its next interval");
             } finally {

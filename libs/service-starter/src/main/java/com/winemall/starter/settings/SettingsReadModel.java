@@ -93,7 +93,7 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings 
         refresh();
     }
 
-    /// Starts before consumers, timers and the web server, so none of them works with defaults that
+    /// Starts before consumers, scheduled tasks and the web server, so none of them works with defaults that
     /// the merchant has replaced.
     @Override
     public int getPhase() {

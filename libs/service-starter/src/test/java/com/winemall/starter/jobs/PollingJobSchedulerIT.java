@@ -101,15 +101,15 @@ class PollingJobSchedulerIT {
     }
 
     @Test
-    void an_idle_service_has_no_timer_besides_its_check_until_a_row_is_due() {
+    void an_idle_service_schedules_no_task_besides_its_check_until_a_row_is_due() {
         schedule(new Batches(CHORE_IS_DUE, 1));
         IntStream.range(0, PollingJobScheduler.CHECKS_UNTIL_IDLE).forEach(_ -> tick());
-        assertThat(scheduler.timers()).isEmpty();
+        assertThat(scheduler.tasks()).isEmpty();
 
         jdbc.sql("insert into chore values ('epoch')").update();
         tick();
 
-        assertThat(scheduler.timers()).as("the job and the frequent checks").hasSize(2);
+        assertThat(scheduler.tasks()).as("the job and the frequent checks").hasSize(2);
     }
 
     @Test
@@ -161,20 +161,20 @@ class PollingJobSchedulerIT {
                 .configureTasks(registrar);
     }
 
-    /// Runs the regular check, and then each timer that is started.
+    /// Runs the regular check, and then each task that is started.
     private void tick() {
         registrar.getFixedDelayTaskList().forEach(task -> task.getRunnable().run());
-        scheduler.timers().forEach(Runnable::run);
+        scheduler.tasks().forEach(Runnable::run);
     }
 
     private double delaySeconds() {
-        return meters.get("winemall.timer.delay")
-                .tag("timer", "batches")
+        return meters.get("winemall.polling.job.delay")
+                .tag("name", "batches")
                 .timeGauge()
                 .value(TimeUnit.SECONDS);
     }
 
-    /// Leaves it to the test to run the timers.
+    /// Leaves it to the test to run the tasks.
     private static final class ManualScheduler extends ThreadPoolTaskScheduler {
 
         private final Map<ScheduledFuture<?>, Runnable> started = new LinkedHashMap<>();
@@ -187,7 +187,7 @@ class PollingJobSchedulerIT {
             return runs;
         }
 
-        List<Runnable> timers() {
+        List<Runnable> tasks() {
             started.keySet().removeIf(ScheduledFuture::isCancelled);
             return List.copyOf(started.values());
         }

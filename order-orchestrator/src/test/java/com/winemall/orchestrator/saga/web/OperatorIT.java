@@ -458,7 +458,7 @@ class OperatorIT {
             var lost = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
 
             clock.advance(REPLY_TIMEOUT.multipliedBy(10));
-            // The timer runs four times a second.
+            // The polling job runs four times a second.
             await().during(Duration.ofSeconds(1)).until(() -> !log(lost).contains("RESENT"));
             mall.reply(mall.reserved(slow));
 

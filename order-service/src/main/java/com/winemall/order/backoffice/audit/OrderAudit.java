@@ -71,7 +71,7 @@ class OrderAudit {
                 """);
     }
 
-    /// Checks that the timer keeps up with payment deadlines and with events that must be repeated.
+    /// Checks that the timeout job keeps up with payment deadlines and with events that must be repeated.
     /// Consumer lag can defer a resend.
     @Bean
     Invariant noOrderIsOverdue() {

@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Records who has changed an order. It listens to all batches, so a new call of staff needs no
-/// code for it. The changes of customers, timers and the saga cost no statement.
+/// code for it. The changes of customers, polling jobs and the saga cost no statement.
 @Repository
 class StaffActionRepository implements OrderBatchListener {
 

@@ -78,7 +78,7 @@ public class TakeSharesHandler implements CommitOwner {
     }
 
     /// Only customers with a share or an order cause a lock, so that others cannot make staff or
-    /// the timer wait.
+    /// the polling job wait.
     private List<AllocationOrderResult> take(SaleId id, List<EnterSale> entries) {
         var customers = entries.stream().map(EnterSale::customerId).collect(Collectors.toSet());
         Set<CustomerId> listed = new HashSet<>();

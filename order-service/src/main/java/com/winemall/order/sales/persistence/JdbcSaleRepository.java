@@ -243,7 +243,7 @@ class JdbcSaleRepository implements SaleRepository {
 
     /// Waits for the customers who are changing their shares of these sales, and keeps further ones
     /// waiting. An advisory lock does this, because its queue is fair: a row that is locked `for
-    /// share` again and again would keep staff and the timer out for ever.
+    /// share` again and again would keep staff and the polling job out for ever.
     private List<Offer> excludingShares(List<Offer> locked) {
         locked.stream()
                 .map(Offer::first)

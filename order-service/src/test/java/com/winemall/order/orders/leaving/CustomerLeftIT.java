@@ -79,7 +79,7 @@ class CustomerLeftIT {
     }
 
     @Test
-    void the_orders_of_customers_who_left_earlier_are_read_by_the_timer_only(
+    void the_orders_of_customers_who_left_earlier_are_read_by_the_job_only(
             @Autowired TransactionOperations transaction) {
         var order = orderToAddress();
         jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, :now)")

@@ -238,7 +238,7 @@ public final class CrowdBench {
                 after.generatorSince(before).toMillis() / millis);
     }
 
-    /// Divides all that the mall has used since that moment, so its compilers, its timers and its
+    /// Divides all that the mall has used since that moment, so its compilers, its scheduled tasks and its
     /// mails count, too.
     private void printCpu(String title, Costs before, int times) {
         var after = Costs.now(parts);

@@ -57,7 +57,7 @@ class DataLossDetector extends Worker {
     }
 
     @Scheduled(initialDelay = 1, fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
-    void beatOnTimer() {
+    void beatOnSchedule() {
         try {
             dataLosses.check();
             isWritingFailing = false;
@@ -115,7 +115,7 @@ class DataLossDetector extends Worker {
         stopWithin(Duration.ZERO);
     }
 
-    /// Starts before consumers, timers and the web server, so that none of them works on a database
+    /// Starts before consumers, scheduled tasks and the web server, so that none of them works on a database
     /// without knowing about its data loss.
     @Override
     public int getPhase() {

@@ -132,7 +132,7 @@ public class DataLossService {
     private void beatAndReadOpenLoss(@Nullable Heartbeat expected) {
         var found =
                 transaction.execute(_ ->
-                        beat(Writer.TIMER, expected).hasOpenLoss()
+                        beat(Writer.SCHEDULER, expected).hasOpenLoss()
                                 ? tables.open()
                                 : Optional.<DataLoss>empty());
         if (found.isPresent() && open == null) {

@@ -34,7 +34,7 @@ import org.springframework.mock.env.MockEnvironment;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// A replica is a copy of the database, and a failover makes all instances connect to that copy.
-/// The tests take the place of the timer.
+/// The tests take the place of the scheduled task.
 @NeedsBackends
 class DataLossIT {
 
@@ -155,7 +155,7 @@ class DataLossIT {
 
         failOverTo(other);
         migrate();
-        jdbc.sql("insert into database_heartbeat values (gen_random_uuid(), 'TIMER', 1)").update();
+        jdbc.sql("insert into database_heartbeat values (gen_random_uuid(), 'SCHEDULER', 1)").update();
 
         assertThat(new Instance().poll()).isFalse();
     }
@@ -173,7 +173,7 @@ class DataLossIT {
 
         assertThatThrownBy(after::poll).matches(Outage::isCauseOf);
         unreachable.isDown = false;
-        after.detector.beatOnTimer();
+        after.detector.beatOnSchedule();
         eventually().until(after::poll);
     }
 
@@ -248,7 +248,7 @@ class DataLossIT {
         void tick() {
             eventually()
                     .until(() -> {
-                        detector.beatOnTimer();
+                        detector.beatOnSchedule();
                         var heartbeat = dataLosses.lastCommitted();
                         await().atMost(Duration.ofSeconds(2))
                                 .pollInterval(Duration.ofMillis(10))

@@ -49,7 +49,7 @@ class ResendWatermarkTest {
     }
 
     @Test
-    void a_consumer_that_hangs_delays_timers_by_a_minute_at_most() {
+    void a_consumer_that_hangs_delays_jobs_by_a_minute_at_most() {
         commands.end++;
         watermark.poll();
 

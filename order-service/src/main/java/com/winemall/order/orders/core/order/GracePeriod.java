@@ -44,7 +44,7 @@ public final class GracePeriod {
     }
 
     /// Starts the grace period, unless the order has had it. It counts from the deadline, however
-    /// late the timer is.
+    /// late the polling job is.
     @Internal
     public void start() {
         if (isAvailable()) {

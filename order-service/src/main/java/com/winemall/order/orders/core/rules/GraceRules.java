@@ -14,7 +14,7 @@ record GraceRules(Order order, OrderBatch batch) {
     boolean defersExpiry() {
         if (isPayable()) {
             startIfOverdue();
-            // The timer resends the command until product-service replies.
+            // The polling job resends the command until product-service replies.
             order.setDueAt(
                     Collections.min(List.of(batch.askAgainAt(), order.grace().payableUntil())));
             return true;

@@ -53,7 +53,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
             return refusal;
         }
         if (order.isOverdue(batch.now)) {
-            // Otherwise a late timer would end the order before product-service has replied.
+            // Otherwise a late polling job would end the order before product-service has replied.
             order.grace().start();
         }
         var before = order.offlinePayment();

@@ -48,7 +48,7 @@ public record ClosingRules(LockedSale sale) {
     }
 
     /// Every admission has its order. A pool closes by itself at the end, so it may report this
-    /// before the timer has ended the sale.
+    /// before the polling job has ended the sale.
     public void admissionsStored() {
         if (sale.status == SaleStatus.OPEN || sale.status == SaleStatus.CLOSING) {
             sale.status = SaleStatus.SETTLED;

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A limited sale in the transaction that has locked it. Its start, its end and the steps of its
-/// timer are decided here; the other rules are grouped by their subject. The kinds of sales differ
+/// polling job are decided here; the other rules are grouped by their subject. The kinds of sales differ
 /// only in their [AdmissionRules] and their [GrantPolicy].
 ///
 /// The caller stores [#current] and the [#effects]. A rule that refuses has changed nothing.
@@ -200,7 +200,7 @@ public final class LockedSale {
         dueAt = current().awaitsUnits() ? earlier(next, now.plus(SaleTimes.ANSWER_TIMEOUT)) : next;
     }
 
-    /// Returns whether the sale was closed or its end has passed, even if the timer is late.
+    /// Returns whether the sale was closed or its end has passed, even if the polling job is late.
     public boolean isOver() {
         return current().isOver(now);
     }

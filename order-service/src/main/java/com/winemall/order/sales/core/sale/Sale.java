@@ -86,7 +86,7 @@ public record Sale(
         return status == SaleStatus.OPEN && !now.isBefore(opensAt);
     }
 
-    /// Returns whether the sale was closed or its end has passed, even if the timer is late.
+    /// Returns whether the sale was closed or its end has passed, even if the polling job is late.
     public boolean isOver(Instant now) {
         return status.isOver() || !now.isBefore(plan.endsAt());
     }
@@ -137,7 +137,7 @@ public record Sale(
         return cancellation == null ? null : cancellation.message();
     }
 
-    /// Returns this sale without the due time, which changes often and which only the timer reads.
+    /// Returns this sale without the due time, which changes often and which only the polling job reads.
     public Sale withoutDueTime() {
         return new Sale(
                 id,

@@ -168,13 +168,13 @@ public final class StoredSale implements SaleRecordRepository, ReleasePoolServic
         return this;
     }
 
-    /// Lets the timer handle the sale at its next due time, unless that is in the past.
+    /// Lets the polling job handle the sale at its next due time, unless that is in the past.
     StoredSale whenDue() {
         var due = Objects.requireNonNull(sale.dueAt());
         return at(due.isAfter(now) ? due : now).tick();
     }
 
-    /// Lets the timer handle the sale if something is due.
+    /// Lets the polling job handle the sale if something is due.
     StoredSale tick() {
         var cancellation = sale.cancellation();
         boolean isDue =

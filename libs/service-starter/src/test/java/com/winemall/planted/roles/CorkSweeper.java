@@ -2,4 +2,4 @@ package com.winemall.planted.roles;
 
 import com.winemall.starter.jobs.PollingJob;
 
-interface CorkTimer extends PollingJob {}
+interface CorkSweeper extends PollingJob {}
