@@ -6,4 +6,4 @@ winemall.limits:
   credentials:
     person: {rate: 10000, burst: 1000000}
     address: {rate: 1000000, burst: 10000000}
-winemall.budgets.shares: false
+winemall.quotas.shares: false

@@ -166,16 +166,16 @@ create table mail_pace (
 
 insert into mail_pace (next_turn) values (clock_timestamp());
 
--- The mails that MailAllowances has counted within a day. A row does not belong to a customer,
+-- The mails that MailQuotaLimiter has counted within a day. A row does not belong to a customer,
 -- because deleting an account must not reset it.
-create table mail_allowance (
+create table mail_quota (
     holder bytea       not null, -- SHA-256 of a mailbox, or of a customer's id
     mails  bigint      not null,
     since  timestamptz not null,
-    constraint mail_allowance_pk primary key (holder)
+    constraint mail_quota_pk primary key (holder)
 );
 
-create index mail_allowance_age on mail_allowance (since);
+create index mail_quota_age on mail_quota (since);
 
 -- Module bounce
 

@@ -324,6 +324,6 @@ class SharesIT {
     }
 
     private double used(String quota) {
-        return meters.get("winemall.budget.used").tag("budget", quota).gauge().value();
+        return meters.get("winemall.quota.used").tag("quota", quota).gauge().value();
     }
 }

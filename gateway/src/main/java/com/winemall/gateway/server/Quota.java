@@ -38,16 +38,16 @@ public final class Quota {
         this.perCaller = perCaller;
         this.sharesUsedUp = refusals(name, "share", meters);
         this.totalsUsedUp = refusals(name, "total", meters);
-        Gauge.builder("winemall.budget.used", used, it -> (double) it.get() / total)
+        Gauge.builder("winemall.quota.used", used, it -> (double) it.get() / total)
                 .description("The part of a quota that visitors hold, from 0 to 1")
-                .tag("budget", name)
+                .tag("quota", name)
                 .register(meters);
     }
 
     private static Counter refusals(String name, String limit, MeterRegistry meters) {
-        return Counter.builder("winemall.budget.refused")
+        return Counter.builder("winemall.quota.refused")
                 .description("How often a client has asked for more than a quota had left for it")
-                .tags("budget", name, "limit", limit)
+                .tags("quota", name, "limit", limit)
                 .register(meters);
     }
 

@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.stereotype.Component;
 
-/// Creates each [Quota] of this gateway. Its setting and its metrics call a quota a budget.
+/// Creates each [Quota] of this gateway.
 @Component
 public class QuotaFactory {
 
@@ -13,7 +13,7 @@ public class QuotaFactory {
     private final MeterRegistry meters;
 
     /// @param shares whether per-client limits apply; load tests turn them off
-    @ConfigurationProperties("winemall.budgets")
+    @ConfigurationProperties("winemall.quotas")
     public record Settings(@DefaultValue("true") boolean shares) {}
 
     public QuotaFactory(Settings settings, MeterRegistry meters) {

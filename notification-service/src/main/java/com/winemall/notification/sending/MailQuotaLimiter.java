@@ -35,7 +35,7 @@ final class MailQuotaLimiter {
     MailQuotaLimiter(JdbcClient jdbc, MailSettings settings, Clock clock) {
         this.jdbc = jdbc;
         this.settings = settings;
-        var table = new FixedWindowCounter.Table("mail_allowance", "holder", "bytea", "mails");
+        var table = new FixedWindowCounter.Table("mail_quota", "holder", "bytea", "mails");
         this.counted = new FixedWindowCounter(jdbc, clock, table, Duration.ofDays(1));
     }
 

@@ -64,7 +64,7 @@ public final class MailDatabase {
     public static MailDatabase empty() {
         SHARED.jdbc
                 .sql(
-                        "truncate mail_resend, mail, customer, settled_cause, mail_suppression, mail_allowance")
+                        "truncate mail_resend, mail, customer, settled_cause, mail_suppression, mail_quota")
                 .update();
         SHARED.jdbc.sql("update mail_pace set next_turn = clock_timestamp()").update();
         return SHARED;

@@ -54,7 +54,7 @@ public final class BotsDemo extends Demo {
 
     private static final Pattern REFUSALS =
             Pattern.compile(
-                    "winemall_budget_refused_total\\{budget=\"([\\w-]+)\",limit=\"(\\w+)\".*} (\\S+)");
+                    "winemall_quota_refused_total\\{(?=.*quota=\"([\\w-]+)\")limit=\"(\\w+)\".*} (\\S+)");
 
     private final URI gateway;
     private final Path verifier;
