@@ -33,7 +33,7 @@ spec:
           annotations:
             summary: "WAL archiving is failing for database {{ $labels.job }}"
             runbook_url: docs/runbook.md#backup-or-replication-failure
-        - alert: DatabaseCopyMissing
+        - alert: DatabaseReplicaMissing
           # Commits wait for one of two replicas: without both no data can be written.
           expr: max by (job) (cnpg_pg_replication_streaming_replicas{namespace="winemall"}) < 2
           for: 10m
@@ -42,7 +42,7 @@ spec:
           annotations:
             summary: "The database {{ $labels.job }} has {{ $value }} of its 2 replicas"
             runbook_url: docs/runbook.md#backup-or-replication-failure
-        - alert: DatabaseCopyBehind
+        - alert: DatabaseReplicaBehind
           # Before it can take over, it has to apply the log it received.
           expr: max by (job, pod) (cnpg_pg_replication_lag{namespace="winemall"}) > 60
           for: 5m

@@ -621,26 +621,26 @@ tests:
           - exp_labels: {severity: warning, job: orders}
             exp_annotations: {summary: "WAL archiving is failing for database orders"}
 
-  - name: "DatabaseCopyMissing: one replica is gone; a replica reports 0"
+  - name: "DatabaseReplicaMissing: one replica is gone; a replica reports 0"
     interval: 1m
     input_series:
       - {series: 'cnpg_pg_replication_streaming_replicas{namespace="winemall",job="orders",pod="orders-1"}', values: 2x10 1x12}
       - {series: 'cnpg_pg_replication_streaming_replicas{namespace="winemall",job="orders",pod="orders-2"}', values: 0x23}
     alert_rule_test:
-      - {alertname: DatabaseCopyMissing, eval_time: 20m}
-      - alertname: DatabaseCopyMissing
+      - {alertname: DatabaseReplicaMissing, eval_time: 20m}
+      - alertname: DatabaseReplicaMissing
         eval_time: 21m
         exp_alerts:
           - exp_labels: {severity: warning, job: orders}
             exp_annotations: {summary: "The database orders has 1 of its 2 replicas"}
 
-  - name: "DatabaseCopyBehind: a replica stays behind"
+  - name: "DatabaseReplicaBehind: a replica stays behind"
     interval: 1m
     input_series:
       - {series: 'cnpg_pg_replication_lag{namespace="winemall",job="orders",pod="orders-2"}', values: 0 120x7}
     alert_rule_test:
-      - {alertname: DatabaseCopyBehind, eval_time: 5m}
-      - alertname: DatabaseCopyBehind
+      - {alertname: DatabaseReplicaBehind, eval_time: 5m}
+      - alertname: DatabaseReplicaBehind
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, job: orders, pod: orders-2}

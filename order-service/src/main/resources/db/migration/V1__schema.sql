@@ -465,7 +465,7 @@ create table unpaid_limit (
     constraint unpaid_limit_is_positive check (bottles_max > 0)
 );
 
--- A copy of product-service's pack sizes. A wine without a row is sold in single bottles.
+-- A read model of product-service's pack sizes. A wine without a row is sold in single bottles.
 create table pack_size (
     product_id uuid    primary key,
     bottles    integer not null,

@@ -78,7 +78,7 @@ create index user_account_blocked on user_account (id) where blocked_at is not n
 create unique index user_account_unsubscribe_token_once on user_account (unsubscribe_token) where unsubscribe_token is not null;
 
 -- When the last event about each user was published. The audit compares the users that have changed
--- with the copies of other services, also those that were deleted.
+-- with the read models of other services, also those that were deleted.
 create table user_change (
     id         uuid primary key,
     changed_at timestamptz not null

@@ -77,7 +77,7 @@ create table dead_letter_action (
 
 create index dead_letter_action_letter on dead_letter_action (dead_letter_id);
 
--- This service's copy of the settings that the merchant has saved (ADR 61). The row is missing until
+-- This service's read model of the settings that the merchant has saved (ADR 61). The row is missing until
 -- the first change. The document is stored as it was published, with any fields of newer versions.
 create table shop_settings (
     id       boolean not null default true,
@@ -113,7 +113,7 @@ create table version_guard (
 
 -- The next three tables let a service notice that its database has lost committed transactions (ADR 68).
 
--- Tells this database and its copies from any other one.
+-- Tells this database and its replicas from any other one.
 create table database_identity (
     id         uuid        not null default gen_random_uuid(),
     created_at timestamptz not null default now(),

@@ -112,15 +112,15 @@ public enum AuditRule {
     SALE_HAS_ITS_UNITS(SALE, NO_HOLD, 0, REPEAT_ALLOTMENT),
 
     // What a service knows only from events, compared by order-orchestrator.
-    USER_IS_COPIED(USER, NO_HOLD, 10, RESYNC),
+    USER_IS_IN_SYNC(USER, NO_HOLD, 10, RESYNC),
     ADDRESS_HAS_USER(USER, NO_HOLD, 10, RESYNC),
-    DELETION_IS_COPIED(USER, NO_HOLD, 10, RESYNC),
+    DELETION_IS_IN_SYNC(USER, NO_HOLD, 10, RESYNC),
     PROGRESS_HAS_MAIL(ORDER, NO_HOLD, 10, RESYNC),
     SHARE_HAS_OFFER(SALE, NO_HOLD, 10, RESYNC),
     LARGE_ORDER_MAKES_VIP(ORDER, NO_HOLD, 10, RESYNC),
-    PACK_SIZE_IS_COPIED(WINE, NO_HOLD, 10, RESYNC),
+    PACK_SIZE_IS_IN_SYNC(WINE, NO_HOLD, 10, RESYNC),
     /// An order that has lost the record of its shipment would be shipped a second time.
-    SHIPMENT_IS_COPIED(ORDER, HOLD, 10, RESYNC),
+    SHIPMENT_IS_IN_SYNC(ORDER, HOLD, 10, RESYNC),
 
     // Reported only while they are broken, in the place of a service's own rules.
     USER_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),

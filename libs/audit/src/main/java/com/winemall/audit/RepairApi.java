@@ -24,7 +24,7 @@ public interface RepairApi {
             @Valid @RequestBody NamedFinding finding);
 
     /// Runs the [Resync] with this name.
-    @PostExchange("/repairs/copies/{name}")
+    @PostExchange("/repairs/read-models/{name}")
     void resync(@PathVariable String name, @Valid @RequestBody Resync.Gap gap);
 
     record NamedFinding(@NotNull AuditRule rule, @NotNull UUID subject) {}

@@ -1,6 +1,5 @@
 package com.winemall.audit;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import jakarta.validation.constraints.NotNull;
 import java.util.Set;
 import java.util.UUID;
@@ -8,7 +7,7 @@ import java.util.function.Consumer;
 
 /// A service's part in resyncing a read model that has missed an event. The shop-wide audit finds
 /// the [Gap] and previews the repair (ADR 70). A bean of this type is served under
-/// `/repairs/copies/{name}`.
+/// `/repairs/read-models/{name}`.
 ///
 /// @param action the action, which runs outside any transaction and must be idempotent because it
 ///   may be retried
@@ -23,6 +22,6 @@ public record Resync(String name, Consumer<Gap> action) {
     public record Gap(
             @NotNull UUID id,
             @NotNull Set<String> missing,
-            @JsonProperty("originalVersion") long sourceVersion,
-            @JsonProperty("copyVersion") long readModelVersion) {}
+            long sourceVersion,
+            long readModelVersion) {}
 }

@@ -14,7 +14,7 @@ record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<Stri
 
     static final ReadModelRule USERS =
             new ReadModelRule(
-                    AuditRule.USER_IS_COPIED,
+                    AuditRule.USER_IS_IN_SYNC,
                     new FactList(ShopService.USERS, "users"),
                     new FactList(ShopService.NOTIFICATIONS, "customers"),
                     Set.of());
@@ -28,7 +28,7 @@ record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<Stri
 
     static final ReadModelRule FORMER_USERS =
             new ReadModelRule(
-                    AuditRule.DELETION_IS_COPIED,
+                    AuditRule.DELETION_IS_IN_SYNC,
                     new FactList(ShopService.USERS, "former-users"),
                     new FactList(ShopService.ORDERS, "former-customers"),
                     Set.of());
@@ -57,14 +57,14 @@ record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<Stri
     /// A paid order without stock breaks an [OrderRule] instead.
     static final ReadModelRule SHIPMENTS =
             new ReadModelRule(
-                    AuditRule.SHIPMENT_IS_COPIED,
+                    AuditRule.SHIPMENT_IS_IN_SYNC,
                     new FactList(ShopService.ORDERS, "shipments"),
                     new FactList(ShopService.PRODUCTS, "shipments"),
                     Set.of("SENT", "IN_SHOP"));
 
     static final ReadModelRule PACK_SIZES =
             new ReadModelRule(
-                    AuditRule.PACK_SIZE_IS_COPIED,
+                    AuditRule.PACK_SIZE_IS_IN_SYNC,
                     new FactList(ShopService.PRODUCTS, "pack-sizes"),
                     new FactList(ShopService.ORDERS, "pack-sizes"),
                     Set.of("PACK_SIZE 1"));

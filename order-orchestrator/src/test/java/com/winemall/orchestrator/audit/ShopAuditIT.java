@@ -530,7 +530,7 @@ class ShopAuditIT {
         var strict =
                 shopAudit().run("Bearer of an operator", progress.everythingAfter(Set.of(loss)));
 
-        for (var rule : List.of(AuditRule.ORDER_MATCHES_SAGA, AuditRule.SHIPMENT_IS_COPIED)) {
+        for (var rule : List.of(AuditRule.ORDER_MATCHES_SAGA, AuditRule.SHIPMENT_IS_IN_SYNC)) {
             assertThat(find(usual, rule).holds()).isTrue();
             assertThat(find(strict, rule).detail()).contains(id.toString());
         }
