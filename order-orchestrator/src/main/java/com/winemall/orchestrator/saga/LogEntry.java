@@ -32,7 +32,7 @@ public record LogEntry(
         @Nullable Message message,
         Instant at) {
 
-    private static final String REPUBLISHED = "restate-lost-event";
+    private static final String REPUBLISHED = "republish-lost-event";
 
     /// An entry about the saga as a whole.
     static LogEntry ofSaga(Kind kind, Saga saga, Instant now) {
