@@ -22823,7 +22823,7 @@ components:
         provider:
           type: string
           description: "The login provider used, if any."
-        renewedAt:
+        refreshedAt:
           type: string
           format: date-time
           description: When the session was last refreshed.

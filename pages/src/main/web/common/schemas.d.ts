@@ -2481,7 +2481,7 @@ export interface components {
             endedAt?: string;
             id: string;
             provider?: string;
-            renewedAt?: string;
+            refreshedAt?: string;
             userAgent?: string;
         };
         LoginLinkRequest: {

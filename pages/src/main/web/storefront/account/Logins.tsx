@@ -51,7 +51,7 @@ export function Logins({ hasPassword }: { hasPassword: boolean }) {
             <input type="radio" name="id" value={login.id} required />
             <span>
               <strong>{nameOf(login)}</strong>{" "}
-              {text.times({ began: when(login.at), used: when(login.renewedAt ?? login.at) })}
+              {text.times({ began: when(login.at), used: when(login.refreshedAt ?? login.at) })}
             </span>
           </label>
         ))}

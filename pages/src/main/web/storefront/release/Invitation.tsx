@@ -9,7 +9,7 @@ import { marketingTexts as text } from "../../messages/later";
 
 /**
  * Tells a user that a tier of the release is for a group of theirs. The merchant may have changed
- * the group since the login, so the stored user and the access token are renewed.
+ * the group since the login, so the stored user and the access token are refreshed.
  */
 export function Invitation({ to: { tiers = [] } }: { to: Sale }) {
   const me = useLoaded(isLoggedIn() ? "/api/users/me" : undefined).data;

@@ -31,9 +31,9 @@ class ApiKeyTokenExchanger {
             new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.LIVE);
     private static final int KEYS_MAX = 10_000;
 
-    /// Refresh-ahead: a token is renewed long before it expires, so its key survives a user-service
+    /// Refresh-ahead: a token is refreshed long before it expires, so its key survives a user-service
     /// outage.
-    private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
 
     private final Function<byte[], Mono<ServiceClient.Response>> userService;
     private final Function<String, Mono<Identity>> verifier;
@@ -87,8 +87,8 @@ class ApiKeyTokenExchanger {
         if (token == null) {
             return Mono.just(new Identity.InvalidToken());
         }
-        if (exchanged.claimRenewal(ticker.read())) {
-            exchange(key).subscribe(renewed -> known.synchronous().put(key, renewed));
+        if (exchanged.claimRefresh(ticker.read())) {
+            exchange(key).subscribe(refreshed -> known.synchronous().put(key, refreshed));
         }
         return verifier.apply(token);
     }
@@ -118,9 +118,9 @@ class ApiKeyTokenExchanger {
     private record Exchanged(@Nullable String token, AtomicLong askedAtNanos) {
 
         /// Returns true for one request in each interval.
-        boolean claimRenewal(long now) {
+        boolean claimRefresh(long now) {
             long askedAt = askedAtNanos.get();
-            return now - askedAt >= RENEWAL_INTERVAL.toNanos()
+            return now - askedAt >= REFRESH_INTERVAL.toNanos()
                     && askedAtNanos.compareAndSet(askedAt, now);
         }
     }

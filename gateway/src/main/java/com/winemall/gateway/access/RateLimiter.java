@@ -57,7 +57,7 @@ public class RateLimiter {
 
     /// Like [#acquireLocally], with a dedicated bucket for token refreshes. A refresh has no access
     /// token, so it would otherwise compete with all anonymous traffic from its IP address.
-    public Permit acquireRenewal(Client client) {
+    public Permit acquireRefresh(Client client) {
         var address = new Limit("a:r:" + client.network(), settings.ordinary().address());
         return permit(local.take(List.of(address)));
     }

@@ -44,9 +44,9 @@ public class AdmissionJob implements SmartLifecycle {
     private double cpuLoad;
     private Duration buyersFirst = Duration.ZERO;
 
-    /// Renewals beyond the admission rate, as a leaky bucket. If a cache in front serves the
+    /// Refreshes beyond the admission rate, as a leaky bucket. If a cache in front serves the
     /// documents, they are the first that the gateway sees of a crowd.
-    private double excessRenewals;
+    private double excessRefreshes;
 
     AdmissionJob(
             AdmissionQueue queue,
@@ -76,8 +76,8 @@ public class AdmissionJob implements SmartLifecycle {
                 AdmissionRate.next(
                         rate, Math.max(load.congestion(), pageLoadCongestion()), elapsed);
         rate = next;
-        double excess = excessRenewals + load.takeRenewalCount() - next * elapsed.toMillis() / 1000;
-        excessRenewals = Math.clamp(excess, 0, AdmissionQueue.BURST);
+        double excess = excessRefreshes + load.takeRefreshCount() - next * elapsed.toMillis() / 1000;
+        excessRefreshes = Math.clamp(excess, 0, AdmissionQueue.BURST);
         boolean isCrowded = queue.size() > 0 || excess > AdmissionQueue.BURST;
         coolDown = isCrowded ? COOL_DOWN : coolDown.minus(elapsed);
         queue.setBackpressure(load.isFarBehind());

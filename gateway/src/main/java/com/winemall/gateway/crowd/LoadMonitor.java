@@ -39,7 +39,7 @@ public class LoadMonitor implements SmartLifecycle {
 
     // Each of these is one unit of congestion, which halves the admission rate.
     private static final double LAG_UNIT_MILLIS = 100;
-    private static final double RENEWAL_UNIT_MILLIS = 500;
+    private static final double REFRESH_UNIT_MILLIS = 500;
     private static final double QUEUEING_UNIT_MILLIS = 150;
     private static final double ENTRIES_UNIT = 200;
 
@@ -51,8 +51,8 @@ public class LoadMonitor implements SmartLifecycle {
     private static final double SMOOTHING = 0.25;
 
     private final ServiceBulkhead queues;
-    private final RecentDelay renewalLatency = new RecentDelay();
-    private final AtomicInteger renewals = new AtomicInteger();
+    private final RecentDelay refreshLatency = new RecentDelay();
+    private final AtomicInteger refreshes = new AtomicInteger();
     private final AtomicInteger entries = new AtomicInteger();
     private final Quota countedEntries;
     private final Quota requests;
@@ -85,7 +85,7 @@ public class LoadMonitor implements SmartLifecycle {
         double arriving =
                 Math.max(
                         meanLagMillis / LAG_UNIT_MILLIS,
-                        renewalLatency.get().toMillis() / RENEWAL_UNIT_MILLIS);
+                        refreshLatency.get().toMillis() / REFRESH_UNIT_MILLIS);
         return Math.max(arriving, Math.min(BUYER_CONGESTION_MAX, buyerCongestion()));
     }
 
@@ -101,15 +101,15 @@ public class LoadMonitor implements SmartLifecycle {
         return meanLagMillis > Priority.BROWSING.lagMax.toMillis();
     }
 
-    /// Records a successful renewal. Failures do not count, so an outage throttles no visitor.
-    void recordRenewal(long startNanos) {
-        renewalLatency.recordSince(startNanos);
-        renewals.incrementAndGet();
+    /// Records a successful refresh. Failures do not count, so an outage throttles no visitor.
+    void recordRefresh(long startNanos) {
+        refreshLatency.recordSince(startNanos);
+        refreshes.incrementAndGet();
     }
 
-    /// Returns the number of renewals since the previous call.
-    int takeRenewalCount() {
-        return renewals.getAndSet(0);
+    /// Returns the number of refreshes since the previous call.
+    int takeRefreshCount() {
+        return refreshes.getAndSet(0);
     }
 
     /// Counts an entry until it has its outcome.

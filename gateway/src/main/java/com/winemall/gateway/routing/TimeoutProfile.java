@@ -26,7 +26,7 @@ public enum TimeoutProfile {
     /// has to be longer than a busy service needs.
     ENTRY(Duration.ofSeconds(15)),
     /// Batched token refreshes.
-    RENEWAL(Duration.ofSeconds(15)),
+    TOKEN_REFRESH(Duration.ofSeconds(15)),
     /// Requests with `Prefer: wait`. The seconds that the client asks for are added to the timeout.
     WAITING(Duration.ofSeconds(5)),
     /// Operator requests that fan out to several services.

@@ -32,7 +32,7 @@ class ApiKeyTokenExchangerTest {
                     JsonMapper.shared());
 
     @Test
-    void a_token_is_renewed_after_a_minute_while_the_old_one_serves_the_request() {
+    void a_token_is_refreshed_after_a_minute_while_the_old_one_serves_the_request() {
         callAt(0);
         answer = token("second");
 
@@ -45,7 +45,7 @@ class ApiKeyTokenExchangerTest {
     }
 
     @Test
-    void a_failed_renewal_keeps_the_token_but_not_beyond_its_lifetime() {
+    void a_failed_refresh_keeps_the_token_but_not_beyond_its_lifetime() {
         callAt(0);
         answer = new Response(503, "");
 
@@ -59,7 +59,7 @@ class ApiKeyTokenExchangerTest {
     }
 
     @Test
-    void a_refused_renewal_ends_the_key() {
+    void a_refused_refresh_ends_the_key() {
         callAt(0);
         answer = new Response(200, "{}");
 

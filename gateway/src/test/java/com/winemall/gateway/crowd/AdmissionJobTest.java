@@ -52,12 +52,12 @@ class AdmissionJobTest {
     }
 
     @Test
-    void only_renewals_beyond_the_admission_rate_put_the_room_in_use() {
-        load.renewalsPerTick = 200;
+    void only_refreshes_beyond_the_admission_rate_put_the_room_in_use() {
+        load.refreshesPerTick = 200;
         runSeconds(1);
         assertThat(job.isRoomInUse()).isFalse();
 
-        load.renewalsPerTick = 250;
+        load.refreshesPerTick = 250;
         runSeconds(1);
 
         assertThat(job.isRoomInUse()).isTrue();
@@ -104,7 +104,7 @@ class AdmissionJobTest {
 
         double congestion;
         double buyerCongestion;
-        int renewalsPerTick;
+        int refreshesPerTick;
 
         ScriptedLoad() {
             super(quotas, null, meters);
@@ -121,8 +121,8 @@ class AdmissionJobTest {
         }
 
         @Override
-        int takeRenewalCount() {
-            return renewalsPerTick;
+        int takeRefreshCount() {
+            return refreshesPerTick;
         }
 
         /// Shedding counts as saturation, so the machine's CPU load affects no test.

@@ -24,7 +24,7 @@ class AuditTokenClient {
             new SecretSetting("winemall.auditor.secret", "this-auditor-is-for-the-local-mall-only");
 
     /// Half of a token's lifetime.
-    private static final Duration RENEWAL_AGE = Duration.ofMinutes(5);
+    private static final Duration REFRESH_AGE = Duration.ofMinutes(5);
 
     private final Clock clock;
     private final Settings settings;
@@ -56,14 +56,14 @@ class AuditTokenClient {
     ///
     /// @throws org.springframework.web.client.RestClientException if user-service gives no token;
     ///   the supplier throws it, too
-    Supplier<String> renewing() {
+    Supplier<String> refreshing() {
         return new Supplier<>() {
             private Instant issuedAt = clock.instant();
             private String header = authorization();
 
             @Override
             public String get() {
-                if (clock.instant().isAfter(issuedAt.plus(RENEWAL_AGE))) {
+                if (clock.instant().isAfter(issuedAt.plus(REFRESH_AGE))) {
                     header = authorization();
                     issuedAt = clock.instant();
                 }

@@ -81,7 +81,7 @@ class ScheduledAuditJob {
                 scheduler.scheduleWithFixedDelay(
                         () -> jobs.renew(job, percent.get()), RENEWAL_INTERVAL);
         try {
-            var authorization = token.renewing();
+            var authorization = token.refreshing();
             var scope =
                     job.kind() == AuditKind.EVERYTHING
                             ? progress.everythingAfter(timing.dataLosses())

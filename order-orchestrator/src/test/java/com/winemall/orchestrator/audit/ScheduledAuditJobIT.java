@@ -347,7 +347,7 @@ class ScheduledAuditJobIT {
 
     @Test
     void a_long_audit_gets_a_new_token_in_time() {
-        var authorization = token(INTERVAL, SECRET).renewing();
+        var authorization = token(INTERVAL, SECRET).refreshing();
 
         clock.advance(Duration.ofMinutes(6));
 

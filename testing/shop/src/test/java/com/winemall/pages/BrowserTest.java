@@ -72,10 +72,10 @@ abstract class BrowserTest {
     /// Gives the browser the access token and the stored values of a login, and ends on an empty
     /// document. The pages are in English unless the test has chosen another language.
     ///
-    /// The browser gets no refresh token, so a test calls [#renewToken] after it has advanced the
+    /// The browser gets no refresh token, so a test calls [#refreshAccessToken] after it has advanced the
     /// clock by minutes.
     void logIn(Login login) {
-        renewToken(login);
+        refreshAccessToken(login);
         // Only a document of the shop's origin can write to its storage.
         var empty = address + "/empty";
         var document =
@@ -96,7 +96,7 @@ abstract class BrowserTest {
     }
 
     /// Gives the browser a valid access token, and leaves the open page as it is.
-    void renewToken(Login login) {
+    void refreshAccessToken(Login login) {
         var expiry = shop.now().plus(TOKEN_LIFETIME).getEpochSecond();
         page.context()
                 .addCookies(

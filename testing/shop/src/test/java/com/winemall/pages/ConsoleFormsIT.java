@@ -260,7 +260,7 @@ class ConsoleFormsIT extends ConsoleTest {
         merchant.afterTest(() -> merchant.receive(wine, 1));
         var countedAt = shop.now().plusSeconds(60).truncatedTo(ChronoUnit.MINUTES);
         shop.advanceClockTo(countedAt);
-        renewToken(merchant.login());
+        refreshAccessToken(merchant.login());
         open("/console/till-file");
         page.locator("input[type=file]")
                 .setInputFiles(csv("SKU,Quantity\n%s,2\nB-2,1".formatted(sku)));

@@ -136,7 +136,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     void customer_and_staff_are_told_that_a_longer_hold_needs_a_confirmed_address() {
         var login = signUp(shop);
         var order = unpaidOrder(shop.shopper(login.email(), login.password()));
-        // The page renews its token after the refusal, which needs a refresh token.
+        // The page refreshes its token after the refusal, which needs a refresh token.
         logInWithForm(login);
         open(order);
 
@@ -261,7 +261,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
         shop.advanceClockTo(order.paymentDueAt());
         order.awaitStatus("TIMEOUT");
-        renewToken(merchant.login());
+        refreshAccessToken(merchant.login());
         form.getByText("Confirm payment").click();
         confirm(form, "This order is closed");
 

@@ -40,7 +40,7 @@ class ProviderPagesIT extends ShoppingTest {
                 "**/api/session/providers/kakao/code",
                 route -> {
                     if (outcome.equals("LOGGED_IN")) {
-                        renewToken(user);
+                        refreshAccessToken(user);
                     }
                     accept(
                             route,
@@ -55,7 +55,7 @@ class ProviderPagesIT extends ShoppingTest {
         page.route(
                 "**/api/session/{sign-up,link}",
                 route -> {
-                    renewToken(user);
+                    refreshAccessToken(user);
                     isLinked = true;
                     accept(route, Map.of());
                 });

@@ -716,7 +716,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void tabs_renew_the_login_once() {
+    void tabs_refresh_the_token_once() {
         logInWithForm(shop.newShopper().login());
         var other = page.context().newPage();
         other.navigate(address);

@@ -22,7 +22,7 @@ public final class Login {
     private final String password;
     private Duration tokenUsedFor = TOKEN_USED_FOR;
     private String token = "";
-    private Instant renewAt = Instant.MIN;
+    private Instant refreshAt = Instant.MIN;
 
     Login(MallClient gateway, String email, String password) {
         this.gateway = gateway;
@@ -52,7 +52,7 @@ public final class Login {
     }
 
     public synchronized String token() {
-        if (TestClock.now().isAfter(renewAt)) {
+        if (TestClock.now().isAfter(refreshAt)) {
             use(gateway.login(email, password));
         }
         return token;
@@ -88,6 +88,6 @@ public final class Login {
 
     private void use(String newToken) {
         token = newToken;
-        renewAt = TestClock.now().plus(tokenUsedFor);
+        refreshAt = TestClock.now().plus(tokenUsedFor);
     }
 }

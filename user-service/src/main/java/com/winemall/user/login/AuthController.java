@@ -22,12 +22,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/auth")
 class AuthController {
 
-    private final RenewLoginsHandler renewals;
+    private final TokenRefreshHandler refreshes;
     private final LoginHandler handler;
     private final SessionRepository sessions;
 
-    AuthController(RenewLoginsHandler renewals, LoginHandler handler, SessionRepository sessions) {
-        this.renewals = renewals;
+    AuthController(TokenRefreshHandler refreshes, LoginHandler handler, SessionRepository sessions) {
+        this.refreshes = refreshes;
         this.handler = handler;
         this.sessions = sessions;
     }
@@ -67,7 +67,7 @@ class AuthController {
     @ProblemCodes({"401 BAD_CREDENTIALS", "401 REFRESH_REUSED"})
     @PostMapping("/refresh")
     TokenPair refresh(@Valid @RequestBody RefreshToken body) {
-        return renewals.renew(body.refreshToken(), false, null);
+        return refreshes.refresh(body.refreshToken(), false, null);
     }
 
     @Operation(

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Starts logins, and issues their tokens. [RenewLoginsHandler] keeps them alive.
+/// Starts logins, and issues their tokens. [TokenRefreshHandler] keeps them alive.
 @Component
 class LoginHandler {
 

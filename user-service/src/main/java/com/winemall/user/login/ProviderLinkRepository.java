@@ -93,7 +93,7 @@ class ProviderLinkRepository implements AccountDeletionListener {
     }
 
     /// Stores the token of a login, because that of an earlier login may expire.
-    void renewToken(Identity identity) {
+    void updateToken(Identity identity) {
         if (identity.sealedToken() != null) {
             jdbc.sql("update provider_link set sealed_token = ? where issuer = ? and subject = ?")
                     .params(identity.sealedToken(), identity.issuer(), identity.subject())

@@ -66,7 +66,7 @@ class ProviderLoginHandler {
                 // The link may have ended while this transaction waited for the lock.
                 .filter(user -> links.userOf(identity).equals(Optional.of(user.id().value())))
                 .map(user -> {
-                    links.renewToken(identity);
+                    links.updateToken(identity);
                     return open(user, identity);
                 });
     }

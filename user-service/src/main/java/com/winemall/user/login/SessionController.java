@@ -25,17 +25,17 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping(SessionCookieService.PATH)
 class SessionController {
 
-    private final RenewLoginsHandler renewals;
+    private final TokenRefreshHandler refreshes;
     private final LoginHandler handler;
     private final SessionRepository sessions;
     private final SessionCookieService cookies;
 
     SessionController(
-            RenewLoginsHandler renewals,
+            TokenRefreshHandler refreshes,
             LoginHandler handler,
             SessionRepository sessions,
             SessionCookieService cookies) {
-        this.renewals = renewals;
+        this.refreshes = refreshes;
         this.handler = handler;
         this.sessions = sessions;
         this.cookies = cookies;
@@ -68,7 +68,7 @@ class SessionController {
     }
 
     /// Two tabs may refresh at once, and a response may be lost: neither ends the login. The
-    /// gateway collects these requests and sends them to [RenewalBatchController], which answers
+    /// gateway collects these requests and sends them to [TokenRefreshBatchController], which answers
     /// alike.
     @Operation(
             summary = "Refresh a browser session",
@@ -91,7 +91,7 @@ class SessionController {
             var key =
                     Optional.ofNullable(request.getHeader(IdempotencyKey.HEADER)).map(Secret::new);
             cookies.set(
-                    request, response, renewals.renew(new Secret(token), true, key.orElse(null)));
+                    request, response, refreshes.refresh(new Secret(token), true, key.orElse(null)));
         } catch (ProblemException refused) {
             SessionCookieService.clear(request, response);
             throw refused;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Lists a user's logins for the account page. [SessionRepository] starts, renews and ends them.
+/// Lists a user's logins for the account page. [SessionRepository] starts, refreshes and ends them.
 @Component
 public class LoginHistoryRepository {
 
@@ -37,7 +37,7 @@ public class LoginHistoryRepository {
                         """
                         select id, created_at, ended_at, provider, user_agent,
                                (select max(issued_at) from refresh_token
-                                where family_id = refresh_family.id) as renewed_at
+                                where family_id = refresh_family.id) as refreshed_at
                         from refresh_family
                         where customer_id = :customer
                         order by created_at desc, id desc
@@ -51,7 +51,7 @@ public class LoginHistoryRepository {
     ///
     /// @param id the session ID
     /// @param at when the user logged in
-    /// @param renewedAt when the session was last refreshed
+    /// @param refreshedAt when the session was last refreshed
     /// @param endedAt when the session was ended
     /// @param provider the login provider used, if any
     /// @param userAgent the `User-Agent` header sent at login
@@ -60,7 +60,7 @@ public class LoginHistoryRepository {
     public record Login(
             UUID id,
             Instant at,
-            @Nullable Instant renewedAt,
+            @Nullable Instant refreshedAt,
             @Nullable Instant endedAt,
             @Nullable String provider,
             @Nullable String userAgent,
@@ -71,18 +71,18 @@ public class LoginHistoryRepository {
                 throws SQLException {
             var id = row.getObject("id", UUID.class);
             var at = instant(row, "created_at");
-            var renewedAt = instantOrNull(row, "renewed_at");
+            var refreshedAt = instantOrNull(row, "refreshed_at");
             var endedAt = instantOrNull(row, "ended_at");
             var provider = row.getString("provider");
             boolean isActive =
                     endedAt == null
-                            && renewedAt != null
-                            && now.isBefore(renewedAt.plus(SessionRepository.TOKEN_LIFETIME))
+                            && refreshedAt != null
+                            && now.isBefore(refreshedAt.plus(SessionRepository.TOKEN_LIFETIME))
                             && Session.mayGoOn(at, provider, role, now);
             return new Login(
                     id,
                     at,
-                    renewedAt,
+                    refreshedAt,
                     endedAt,
                     provider,
                     row.getString("user_agent"),

@@ -7,15 +7,15 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A login that has just begun or has been renewed.
+/// A login that has just begun or has been refreshed.
 ///
-/// @param renewedAt when the login was last seen to be open, which dates its access token
+/// @param refreshedAt when the login was last seen to be open, which dates its access token
 /// @param provider the provider ID; null for a login with a password or a passkey
 /// @param refreshToken the newest one
 public record Session(
         UUID id,
         Instant beganAt,
-        Instant renewedAt,
+        Instant refreshedAt,
         @Nullable String provider,
         Secret refreshToken) {
 

@@ -111,7 +111,7 @@ public class SessionRepository implements RetentionPolicyProvider {
     ///
     /// @return one result for each use
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<Renewal> renew(List<Use> uses) {
+    public List<RefreshResult> refresh(List<Use> uses) {
         var now = clock.instant();
         var tokens = find(uses.stream().map(Use::token).toList(), " for update of token");
         // This needs a statement of its own, because the statement that waited for a row's lock
@@ -124,37 +124,37 @@ public class SessionRepository implements RetentionPolicyProvider {
                                 .toList(),
                         "");
         Map<Secret, Exchange> exchanges = new HashMap<>();
-        List<Renewal> renewals = new ArrayList<>();
+        List<RefreshResult> refreshes = new ArrayList<>();
         for (var use : uses) {
             var found = tokens.get(use.token());
             var successor = successorOf(use.token());
             if (found == null) {
-                renewals.add(new Renewal.NotValid());
+                refreshes.add(new RefreshResult.NotValid());
             } else if (found.spentAt() != null) {
                 boolean isRepeat = found.isRepeatedBy(use, successors.get(successor), now);
-                renewals.add(isRepeat ? found.renewedBy(successor, now) : reused(found));
+                refreshes.add(isRepeat ? found.refreshedBy(successor, now) : reused(found));
             } else if (found.endedBecause() != null || !found.expiresAt().isAfter(now)) {
-                renewals.add(found.refusal());
+                refreshes.add(found.refusal());
             } else {
                 boolean isFirst =
                         exchanges.putIfAbsent(use.token(), new Exchange(use, successor)) == null;
-                renewals.add(
+                refreshes.add(
                         isFirst || use.repeatable()
-                                ? found.renewedBy(successor, now)
+                                ? found.refreshedBy(successor, now)
                                 : reused(found));
             }
         }
         exchange(List.copyOf(exchanges.values()), now);
-        return renewals;
+        return refreshes;
     }
 
-    private Renewal reused(Found found) {
+    private RefreshResult reused(Found found) {
         if (found.endedBecause() == null && endInBatch(found.loginId(), Reason.REUSED)) {
             log.atWarn()
                     .addKeyValue("customerId", found.customerId())
                     .log("refresh token reused; login ended");
         }
-        return new Renewal.Reused();
+        return new RefreshResult.Reused();
     }
 
     /// Ends a login that [may not go on][Session#mayGoOn].
@@ -372,7 +372,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
                 .update();
     }
 
-    /// A request to renew a login.
+    /// A request to refresh a login.
     ///
     /// @param repeatable whether the login's last spent token still gets its successor for a while,
     ///   for clients that did not receive the response
@@ -390,15 +390,15 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
     private record Exchange(Use use, Secret successor) {}
 
     /// The result of using a refresh token.
-    public sealed interface Renewal {
+    public sealed interface RefreshResult {
 
-        record Renewed(CustomerId customerId, Session session) implements Renewal {}
+        record Refreshed(CustomerId customerId, Session session) implements RefreshResult {}
 
         /// A token of this login has been used twice, so it may be stolen: the login has ended.
-        record Reused() implements Renewal {}
+        record Reused() implements RefreshResult {}
 
         /// The token is unknown or expired, or its login has ended.
-        record NotValid() implements Renewal {}
+        record NotValid() implements RefreshResult {}
     }
 
     private enum Reason {
@@ -443,12 +443,12 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
                     && successor.expiresAt().isAfter(now);
         }
 
-        Renewal refusal() {
-            return endedBecause == Reason.REUSED ? new Renewal.Reused() : new Renewal.NotValid();
+        RefreshResult refusal() {
+            return endedBecause == Reason.REUSED ? new RefreshResult.Reused() : new RefreshResult.NotValid();
         }
 
-        Renewal renewedBy(Secret successor, Instant now) {
-            return new Renewal.Renewed(
+        RefreshResult refreshedBy(Secret successor, Instant now) {
+            return new RefreshResult.Refreshed(
                     customerId, new Session(loginId, createdAt, now, provider, successor));
         }
     }

@@ -70,7 +70,7 @@ public class AccessTokenIssuer {
         return claimsOf(user, role)
                 .claim(StepUpRequiredException.AUTH_TIME_CLAIM, session.beganAt().getEpochSecond())
                 .claim(Revocation.LOGIN_CLAIM, session.id().toString())
-                .claim(Revocation.ISSUED_CLAIM, session.renewedAt().toEpochMilli());
+                .claim(Revocation.ISSUED_CLAIM, session.refreshedAt().toEpochMilli());
     }
 
     private JWTClaimsSet.Builder claimsOf(User user, Role role) {

@@ -63,10 +63,10 @@ class OwnLoginsIT {
         var user = api.aUser();
         var used = api.login(user.email(), PASSWORD);
         clock.advance(Duration.ofDays(29));
-        var renewed = api.refresh(used.text("refreshToken"));
+        var refreshed = api.refresh(used.text("refreshToken"));
         clock.advance(Duration.ofDays(1));
 
-        var token = api.refresh(renewed.text("refreshToken")).text("accessToken");
+        var token = api.refresh(refreshed.text("refreshToken")).text("accessToken");
 
         assertThat(logins(Api.bearer(token)))
                 .filteredOn(it -> it.get("active").asBoolean())

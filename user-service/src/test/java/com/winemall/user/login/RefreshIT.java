@@ -51,13 +51,13 @@ class RefreshIT {
     void a_refresh_token_gets_new_tokens_and_is_used_up() {
         var user = api.aUser();
 
-        var renewed = api.refresh(user.refreshToken());
+        var refreshed = api.refresh(user.refreshToken());
 
-        assertThat(renewed.status()).isEqualTo(200);
-        assertThat(renewed.json().propertyNames())
+        assertThat(refreshed.status()).isEqualTo(200);
+        assertThat(refreshed.json().propertyNames())
                 .containsExactlyInAnyOrder("accessToken", "tokenType", "expiresIn", "refreshToken");
-        assertThat(renewed.text("refreshToken")).isNotEqualTo(user.refreshToken());
-        assertThat(api.get("/api/users/me", bearer(renewed.text("accessToken"))).text("id"))
+        assertThat(refreshed.text("refreshToken")).isNotEqualTo(user.refreshToken());
+        assertThat(api.get("/api/users/me", bearer(refreshed.text("accessToken"))).text("id"))
                 .isEqualTo(user.id());
     }
 
@@ -123,7 +123,7 @@ class RefreshIT {
     }
 
     @Test
-    void a_customers_login_ends_after_ninety_days_however_often_it_is_renewed() {
+    void a_customers_login_ends_after_ninety_days_however_often_it_is_refreshed() {
         var token = api.aUser().refreshToken();
         for (int i = 0; i < 3; i++) {
             clock.advance(LIFETIME.minusSeconds(1));
@@ -149,13 +149,13 @@ class RefreshIT {
     @Test
     void a_logout_revokes_the_access_tokens_of_that_login_only() {
         var user = api.aUser();
-        var renewed = api.refresh(user.refreshToken());
+        var refreshed = api.refresh(user.refreshToken());
         var otherLogin = api.login(user.email(), PASSWORD);
 
-        api.logout(renewed.text("refreshToken"));
+        api.logout(refreshed.text("refreshToken"));
 
         assertThat(api.isRevoked(user.accessToken())).isTrue();
-        assertThat(api.isRevoked(renewed.text("accessToken"))).isTrue();
+        assertThat(api.isRevoked(refreshed.text("accessToken"))).isTrue();
         assertThat(api.isRevoked(otherLogin.text("accessToken"))).isFalse();
     }
 

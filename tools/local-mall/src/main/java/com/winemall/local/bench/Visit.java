@@ -87,7 +87,7 @@ final class Visit {
             assets.forEach(tab::get);
         }
         var refreshKey = UUID.randomUUID().toString();
-        long renewAgainAt = arrival == Arrival.REFRESHING ? renew(refreshKey, 1) : 0;
+        long refreshAgainAt = arrival == Arrival.REFRESHING ? refresh(refreshKey, 1) : 0;
         sale.answers().stream()
                 .filter(path -> !document.contains('"' + path + '"'))
                 .forEach(tab::get);
@@ -95,19 +95,19 @@ final class Visit {
         store = stores < 0 ? null : field(document.substring(stores), "id");
         results.loads.addSince(began);
         tab.connect(List.of(sale.state(), "/api/holiday"));
-        for (int attempt = 1; renewAgainAt != 0; attempt++) {
+        for (int attempt = 1; refreshAgainAt != 0; attempt++) {
             if (attempt == REFRESH_ATTEMPTS) {
                 throw new IllegalStateException("token refresh failed");
             }
-            tab.idleUntil(renewAgainAt);
-            renewAgainAt = renew(refreshKey, attempt + 1);
+            tab.idleUntil(refreshAgainAt);
+            refreshAgainAt = refresh(refreshKey, attempt + 1);
         }
     }
 
-    /// Renews the login as `session.ts` does: after a failure, the page goes on without a token.
+    /// Refreshes the login as `session.ts` does: after a failure, the page goes on without a token.
     ///
     /// @return when to repeat the request; 0 if it has succeeded
-    private long renew(String key, int attempt) {
+    private long refresh(String key, int attempt) {
         var response = tab.send("POST", "/api/session/refresh", "", Map.of("Idempotency-Key", key));
         if (response.status() / 100 == 2) {
             return 0;

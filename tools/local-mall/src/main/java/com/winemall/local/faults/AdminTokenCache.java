@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The access token of the local administrator, renewed before it expires.
+/// The access token of the local administrator, refreshed before it expires.
 final class AdminTokenCache {
 
     /// Shorter than the token's lifetime.
@@ -15,7 +15,7 @@ final class AdminTokenCache {
     private final MallClient mall;
     private final Clock clock;
     private String token = "";
-    private Instant renewAt = Instant.MIN;
+    private Instant refreshAt = Instant.MIN;
 
     AdminTokenCache(MallClient mall, Clock clock) {
         this.mall = mall;
@@ -23,9 +23,9 @@ final class AdminTokenCache {
     }
 
     synchronized String get() {
-        if (clock.instant().isAfter(renewAt)) {
+        if (clock.instant().isAfter(refreshAt)) {
             token = mall.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
-            renewAt = clock.instant().plus(MAX_AGE);
+            refreshAt = clock.instant().plus(MAX_AGE);
         }
         return token;
     }

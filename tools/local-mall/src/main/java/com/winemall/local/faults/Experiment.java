@@ -191,7 +191,7 @@ final class Experiment {
         return next;
     }
 
-    /// @param until the tokens are renewed
+    /// @param until the tokens are refreshed
     /// @param wine what they buy
     private record Visit(Instant until, List<Customer> customers, String wine) {}
 

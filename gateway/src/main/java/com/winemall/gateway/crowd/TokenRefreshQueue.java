@@ -25,14 +25,14 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Batches token refreshes (renewals) and sends them to user-service in FIFO order.
+/// Batches token refreshes and sends them to user-service in FIFO order.
 @Component
-class RenewalQueue {
+class TokenRefreshQueue {
 
-    private static final Logger log = LoggerFactory.getLogger(RenewalQueue.class);
+    private static final Logger log = LoggerFactory.getLogger(TokenRefreshQueue.class);
 
     private static final Upstream USERS =
-            new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.RENEWAL);
+            new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.TOKEN_REFRESH);
 
     /// One thread of user-service signs the tokens of a batch, which takes about a millisecond for
     /// each.
@@ -41,8 +41,8 @@ class RenewalQueue {
     /// This leaves half of an instance's database connections to other requests.
     private static final int BATCHES_AT_ONCE = 4;
 
-    /// A round trip and its commit cost as much as several renewals, so a partial batch lingers
-    /// until this long after the previous one. Under light load, a renewal is sent immediately.
+    /// A round trip and its commit cost as much as several refreshes, so a partial batch lingers
+    /// until this long after the previous one. Under light load, a refresh is sent immediately.
     private static final Duration BETWEEN_BATCHES = Duration.ofMillis(200);
 
     /// With the batch timeout, this stays below the page's 40 s timeout. A refresh token must not
@@ -52,19 +52,19 @@ class RenewalQueue {
     private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
     private final Semaphore turns = new Semaphore(BATCHES_AT_ONCE);
     private final Thread sender =
-            Thread.ofPlatform().name("renewals").daemon().unstarted(this::sendAll);
+            Thread.ofPlatform().name("token-refreshes").daemon().unstarted(this::sendAll);
     private final ServiceClient calls;
     private final JsonMapper json;
 
-    RenewalQueue(ServiceClient calls, JsonMapper json) {
+    TokenRefreshQueue(ServiceClient calls, JsonMapper json) {
         this.calls = calls;
         this.json = json;
     }
 
-    /// Queues a renewal. Cancelling the result while it is queued leaves the refresh token unused.
+    /// Queues a refresh. Cancelling the result while it is queued leaves the refresh token unused.
     ///
     /// @param key the request's idempotency key
-    /// @param place the quota lease, released when the queue finishes the renewal, even if the
+    /// @param place the quota lease, released when the queue finishes the refresh, even if the
     ///   client disconnects earlier
     /// @return the reply; empty if user-service times out
     CompletableFuture<Optional<Reply>> add(
@@ -117,8 +117,8 @@ class RenewalQueue {
 
     private void send(List<Waiting> batch) {
         Mono.fromCallable(
-                        () -> json.writeValueAsBytes(batch.stream().map(Waiting::renewal).toList()))
-                .flatMap(body -> calls.post(USERS, "/batches/renewals", Map.of(), body))
+                        () -> json.writeValueAsBytes(batch.stream().map(Waiting::refresh).toList()))
+                .flatMap(body -> calls.post(USERS, "/batches/token-refreshes", Map.of(), body))
                 .single()
                 .doOnNext(response -> answer(batch, response))
                 .doFinally(_ -> turns.release())
@@ -141,7 +141,7 @@ class RenewalQueue {
     private static void fail(List<Waiting> batch, Throwable failure) {
         if (!(failure instanceof CallNotPermittedException)) {
             log.atWarn()
-                    .addKeyValue("renewals", batch.size())
+                    .addKeyValue("refreshes", batch.size())
                     .addKeyValue("reason", failure.toString())
                     .log("token refresh batch failed");
         }
@@ -160,8 +160,8 @@ class RenewalQueue {
             return Duration.ofNanos(System.nanoTime() - sinceNanos);
         }
 
-        Renewal renewal() {
-            return new Renewal(token, key, https, waited().toMillis());
+        Refresh refresh() {
+            return new Refresh(token, key, https, waited().toMillis());
         }
 
         void finish(@Nullable Reply answer) {
@@ -170,7 +170,7 @@ class RenewalQueue {
         }
     }
 
-    private record Renewal(String token, @Nullable String key, boolean https, long waitedMillis) {}
+    private record Refresh(String token, @Nullable String key, boolean https, long waitedMillis) {}
 
     /// The response that user-service has made for a browser.
     ///

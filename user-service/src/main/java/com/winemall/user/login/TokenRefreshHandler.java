@@ -8,7 +8,7 @@ import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserRepository;
 import com.winemall.user.session.SessionRepository;
-import com.winemall.user.session.SessionRepository.Renewal;
+import com.winemall.user.session.SessionRepository.RefreshResult;
 import com.winemall.user.session.SessionRepository.Use;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Issues new tokens for refresh tokens. Any number of renewals share one transaction (ADR 77).
+/// Issues new tokens for refresh tokens. Any number of refreshes share one transaction (ADR 77).
 @Component
-class RenewLoginsHandler {
+class TokenRefreshHandler {
 
     /// The code is not `UNAUTHENTICATED`, because many clients answer that with another refresh.
     private static final Outcome NOT_VALID =
@@ -38,7 +38,7 @@ class RenewLoginsHandler {
     private final LoginHandler logins;
     private final TransactionOperations transaction;
 
-    RenewLoginsHandler(
+    TokenRefreshHandler(
             SessionRepository sessions,
             UserRepository users,
             LoginHandler logins,
@@ -49,13 +49,13 @@ class RenewLoginsHandler {
         this.transaction = transaction;
     }
 
-    /// Renews one login.
+    /// Refreshes one login.
     ///
     /// @param repeatable whether a retry is accepted; see [Use]
     /// @param key the idempotency key; see [Use]
     /// @throws ProblemException `BAD_CREDENTIALS` or `REFRESH_REUSED`
-    TokenPair renew(Secret refreshToken, boolean repeatable, @Nullable Secret key) {
-        return switch (renew(List.of(new Use(refreshToken, repeatable, Duration.ZERO, key)))
+    TokenPair refresh(Secret refreshToken, boolean repeatable, @Nullable Secret key) {
+        return switch (refresh(List.of(new Use(refreshToken, repeatable, Duration.ZERO, key)))
                 .getFirst()) {
             case Outcome.Issued(var tokens) -> tokens;
             case Outcome.Refused(var problem, var detail) ->
@@ -65,38 +65,38 @@ class RenewLoginsHandler {
 
     /// Returns one outcome for each use. The access tokens are signed after the commit, so that no
     /// connection is held meanwhile.
-    List<Outcome> renew(List<Use> uses) {
+    List<Outcome> refresh(List<Use> uses) {
         var batch =
                 transaction.execute(_ -> {
-                    var renewals = sessions.renew(uses);
-                    return new Batch(renewals, usersWhoGoOn(renewals));
+                    var refreshes = sessions.refresh(uses);
+                    return new Batch(refreshes, usersWhoGoOn(refreshes));
                 });
-        return batch.renewals().stream().map(it -> outcome(it, batch.usersByLogin())).toList();
+        return batch.refreshes().stream().map(it -> outcome(it, batch.usersByLogin())).toList();
     }
 
     /// Returns the user of each login that may get an access token, by the login's id. Logins
     /// that are too old are ended.
-    private Map<UUID, User> usersWhoGoOn(List<Renewal> renewals) {
-        var renewed =
-                renewals.stream()
-                        .filter(Renewal.Renewed.class::isInstance)
-                        .map(Renewal.Renewed.class::cast)
+    private Map<UUID, User> usersWhoGoOn(List<RefreshResult> refreshes) {
+        var refreshed =
+                refreshes.stream()
+                        .filter(RefreshResult.Refreshed.class::isInstance)
+                        .map(RefreshResult.Refreshed.class::cast)
                         .toList();
-        var ids = renewed.stream().map(it -> it.customerId().value()).toList();
+        var ids = refreshed.stream().map(it -> it.customerId().value()).toList();
         var byId = users.findByIdIn(ids).stream().collect(Collectors.toMap(User::id, it -> it));
         // A new password may have been stored before the users were read. An access token with
         // the user's new version would then escape the revocation.
         var ended =
                 sessions.endedByNewPassword(
-                        renewed.stream().map(Renewal.Renewed::session).toList());
+                        refreshed.stream().map(RefreshResult.Refreshed::session).toList());
         Map<UUID, User> byLogin = new HashMap<>();
-        for (var renewal : renewed) {
-            var session = renewal.session();
-            var user = byId.get(renewal.customerId());
+        for (var refresh : refreshed) {
+            var session = refresh.session();
+            var user = byId.get(refresh.customerId());
             if (user == null || ended.contains(session.id())) {
                 continue;
             }
-            if (session.mayGoOn(user.role(), session.renewedAt())) {
+            if (session.mayGoOn(user.role(), session.refreshedAt())) {
                 byLogin.put(session.id(), user);
             } else {
                 sessions.expire(user.id(), session);
@@ -105,20 +105,20 @@ class RenewLoginsHandler {
         return byLogin;
     }
 
-    private Outcome outcome(Renewal renewal, Map<UUID, User> usersByLogin) {
-        return switch (renewal) {
-            case Renewal.Renewed(_, var session) -> {
+    private Outcome outcome(RefreshResult refresh, Map<UUID, User> usersByLogin) {
+        return switch (refresh) {
+            case RefreshResult.Refreshed(_, var session) -> {
                 var user = usersByLogin.get(session.id());
                 yield user == null
                         ? NOT_VALID
                         : new Outcome.Issued(logins.tokens(user, session));
             }
-            case Renewal.Reused() -> REUSED;
-            case Renewal.NotValid() -> NOT_VALID;
+            case RefreshResult.Reused() -> REUSED;
+            case RefreshResult.NotValid() -> NOT_VALID;
         };
     }
 
-    private record Batch(List<Renewal> renewals, Map<UUID, User> usersByLogin) {}
+    private record Batch(List<RefreshResult> refreshes, Map<UUID, User> usersByLogin) {}
 
     sealed interface Outcome {
 

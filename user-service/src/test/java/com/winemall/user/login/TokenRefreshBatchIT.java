@@ -21,14 +21,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @UserServiceTest
-class RenewalBatchIT {
+class TokenRefreshBatchIT {
 
-    private final RenewLoginsHandler handler;
+    private final TokenRefreshHandler handler;
     private final Api api;
     private final TestClock clock;
     private final JdbcClient jdbc;
 
-    RenewalBatchIT(RenewLoginsHandler handler, Api api, TestClock clock, JdbcClient jdbc) {
+    TokenRefreshBatchIT(TokenRefreshHandler handler, Api api, TestClock clock, JdbcClient jdbc) {
         this.handler = handler;
         this.api = api;
         this.clock = clock;
@@ -36,7 +36,7 @@ class RenewalBatchIT {
     }
 
     @Test
-    void each_renewal_of_a_batch_gets_its_own_answer() {
+    void each_refresh_of_a_batch_gets_its_own_answer() {
         var anna = api.aUser();
         var bert = api.aUser();
         var robbed = api.aUser();
@@ -44,7 +44,7 @@ class RenewalBatchIT {
         clock.advance(Duration.ofSeconds(30));
 
         var replies =
-                renew(
+                refresh(
                         0,
                         List.of(
                                 anna.refreshToken(),
@@ -60,33 +60,33 @@ class RenewalBatchIT {
         assertThat(successorIn(replies.get(4))).isEqualTo(successorIn(replies.get(0)));
         assertThat(successorIn(replies.get(2))).isEmpty();
         assertThat(api.isRevoked(robbed.accessToken())).isTrue();
-        assertThat(userOf(renew(0, List.of(successorIn(replies.get(3)))).get(0)))
+        assertThat(userOf(refresh(0, List.of(successorIn(replies.get(3)))).get(0)))
                 .isEqualTo(bert.id());
     }
 
     @Test
     void the_wait_at_the_gateway_does_not_make_a_repeat_look_like_theft() {
         var token = List.of(api.aUser().refreshToken());
-        renew(0, token);
+        refresh(0, token);
         clock.advance(Duration.ofSeconds(45));
 
-        assertThat(outcomes(renew(16_000, token))).containsExactly("204");
-        assertThat(outcomes(renew(15_000, token))).containsExactly("401 REFRESH_REUSED");
+        assertThat(outcomes(refresh(16_000, token))).containsExactly("204");
+        assertThat(outcomes(refresh(15_000, token))).containsExactly("401 REFRESH_REUSED");
     }
 
     @Test
     void a_retry_with_the_same_key_gets_the_same_successor_however_late_it_comes() {
         var token = api.aUser().refreshToken();
-        var lost = renewWithKey("owner", token);
+        var lost = refreshWithKey("owner", token);
         clock.advance(Duration.ofHours(1));
 
-        var retried = renewWithKey("owner", token);
+        var retried = refreshWithKey("owner", token);
 
         assertThat(outcomes(retried)).containsExactly("204");
         assertThat(successorIn(retried.get(0))).isEqualTo(successorIn(lost.get(0)));
-        assertThat(outcomes(renewWithKey("next", successorIn(retried.get(0)))))
+        assertThat(outcomes(refreshWithKey("next", successorIn(retried.get(0)))))
                 .containsExactly("204");
-        assertThat(outcomes(renewWithKey("owner", token)))
+        assertThat(outcomes(refreshWithKey("owner", token)))
                 .as("the successor has been used")
                 .containsExactly("401 REFRESH_REUSED");
     }
@@ -95,17 +95,17 @@ class RenewalBatchIT {
     void a_spent_token_with_another_key_or_none_ends_the_login() {
         var anna = api.aUser();
         var bert = api.aUser();
-        renewWithKey("thief", anna.refreshToken());
-        renewWithKey("owner", bert.refreshToken());
+        refreshWithKey("thief", anna.refreshToken());
+        refreshWithKey("owner", bert.refreshToken());
         clock.advance(Duration.ofSeconds(30));
 
-        assertThat(outcomes(renewWithKey("owner", anna.refreshToken())))
+        assertThat(outcomes(refreshWithKey("owner", anna.refreshToken())))
                 .containsExactly("401 REFRESH_REUSED");
-        assertThat(outcomes(renew(0, List.of(bert.refreshToken()))))
+        assertThat(outcomes(refresh(0, List.of(bert.refreshToken()))))
                 .containsExactly("401 REFRESH_REUSED");
 
         assertThat(api.isRevoked(anna.accessToken())).isTrue();
-        assertThat(outcomes(renewWithKey("owner", bert.refreshToken())))
+        assertThat(outcomes(refreshWithKey("owner", bert.refreshToken())))
                 .as("the key does not revive the login")
                 .containsExactly("401 REFRESH_REUSED");
     }
@@ -114,27 +114,27 @@ class RenewalBatchIT {
     void batches_with_the_same_tokens_at_once_end_no_login() {
         var tokens = Stream.generate(() -> api.aUser().refreshToken()).limit(3).toList();
 
-        var batches = AtOnce.run(6, i -> renew(0, i % 2 == 0 ? tokens : tokens.reversed()));
+        var batches = AtOnce.run(6, i -> refresh(0, i % 2 == 0 ? tokens : tokens.reversed()));
 
-        assertThat(batches).flatMap(RenewalBatchIT::outcomes).hasSize(18).containsOnly("204");
+        assertThat(batches).flatMap(TokenRefreshBatchIT::outcomes).hasSize(18).containsOnly("204");
     }
 
     @Test
     void batches_that_end_the_same_logins_in_opposite_orders_do_not_deadlock() {
         var first = Stream.generate(() -> api.aUser().refreshToken()).limit(4).toList();
-        var second = renew(0, first).valueStream().map(RenewalBatchIT::successorIn).toList();
-        renew(0, second);
+        var second = refresh(0, first).valueStream().map(TokenRefreshBatchIT::successorIn).toList();
+        refresh(0, second);
 
-        // The controller would hide a deadlock, by renewing each login alone.
-        var batches = AtOnce.run(2, i -> handler.renew(uses(i == 0 ? first : second.reversed())));
+        // The controller would hide a deadlock, by refreshing each login alone.
+        var batches = AtOnce.run(2, i -> handler.refresh(uses(i == 0 ? first : second.reversed())));
 
         assertThat(batches.stream().flatMap(List::stream))
                 .hasSize(8)
-                .hasOnlyElementsOfType(RenewLoginsHandler.Outcome.Refused.class);
+                .hasOnlyElementsOfType(TokenRefreshHandler.Outcome.Refused.class);
     }
 
     @Test
-    void a_renewal_that_cannot_be_stored_fails_alone_and_keeps_its_cookies() {
+    void a_refresh_that_cannot_be_stored_fails_alone_and_keeps_its_cookies() {
         var faulty = api.aUser().refreshToken();
         api.refresh(faulty);
         // Its successor exists already, so it cannot be inserted again.
@@ -142,7 +142,7 @@ class RenewalBatchIT {
                 .param("hash", Sha256.of(faulty))
                 .update();
 
-        var replies = renew(0, List.of(faulty, api.aUser().refreshToken()));
+        var replies = refresh(0, List.of(faulty, api.aUser().refreshToken()));
 
         assertThat(outcomes(replies)).containsExactly("500 INTERNAL_ERROR", "204");
         assertThat(replies.get(0).get("cookies")).isEmpty();
@@ -150,10 +150,10 @@ class RenewalBatchIT {
 
     @Test
     void a_batch_needs_the_service_key() {
-        assertThat(api.post("/batches/renewals", List.of()).status()).isEqualTo(401);
+        assertThat(api.post("/batches/token-refreshes", List.of()).status()).isEqualTo(401);
     }
 
-    private JsonNode renew(long waitedMillis, List<String> tokens) {
+    private JsonNode refresh(long waitedMillis, List<String> tokens) {
         var batch =
                 tokens.stream()
                         .map(it -> Map.of("token", it, "https", true, "waitedMillis", waitedMillis))
@@ -161,12 +161,12 @@ class RenewalBatchIT {
         return send(batch);
     }
 
-    private JsonNode renewWithKey(String key, String token) {
+    private JsonNode refreshWithKey(String key, String token) {
         return send(List.of(Map.of("token", token, "key", key, "https", true, "waitedMillis", 0)));
     }
 
     private JsonNode send(List<?> batch) {
-        return api.post("/batches/renewals", batch, ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
+        return api.post("/batches/token-refreshes", batch, ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
                 .json();
     }
 

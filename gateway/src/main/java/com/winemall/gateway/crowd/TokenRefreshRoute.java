@@ -6,7 +6,7 @@ import com.winemall.gateway.access.AccessCookie;
 import com.winemall.gateway.access.Identity;
 import com.winemall.gateway.access.RateLimiter;
 import com.winemall.gateway.access.RateLimiter.Permit;
-import com.winemall.gateway.crowd.RenewalQueue.Reply;
+import com.winemall.gateway.crowd.TokenRefreshQueue.Reply;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.GatewayProblem;
@@ -25,27 +25,27 @@ import reactor.core.publisher.Mono;
 
 /// Handles browsers' token refreshes, which nearly every visitor to a release sends on arrival.
 @Component
-class RenewalRoute implements DirectRoute {
+class TokenRefreshRoute implements DirectRoute {
 
     private static final String PATH = "/api/session/refresh";
     private static final int WAITING_MAX = 20_000;
     private static final int WAITING_PER_ADDRESS = 1_000;
 
-    /// Only a cookie of this form gets into a batch, so that it cannot spoil the other renewals.
+    /// Only a cookie of this form gets into a batch, so that it cannot spoil the other refreshes.
     private static final Pattern TOKEN = Pattern.compile("[\\w-]{1,64}");
 
     /// Any other idempotency key is ignored, because a short one could be guessed.
     private static final Pattern KEY = Pattern.compile("[\\w-]{16,64}");
 
     private final ProblemWriter problems;
-    private final RenewalQueue queue;
+    private final TokenRefreshQueue queue;
     private final RateLimiter limits;
     private final Quota places;
     private final LoadMonitor load;
 
-    RenewalRoute(
+    TokenRefreshRoute(
             ProblemWriter problems,
-            RenewalQueue queue,
+            TokenRefreshQueue queue,
             RateLimiter limits,
             QuotaFactory quotas,
             LoadMonitor load) {
@@ -53,7 +53,7 @@ class RenewalRoute implements DirectRoute {
         this.problems = problems;
         this.queue = queue;
         this.limits = limits;
-        this.places = quotas.create("renewals", WAITING_MAX, WAITING_PER_ADDRESS);
+        this.places = quotas.create("token-refreshes", WAITING_MAX, WAITING_PER_ADDRESS);
     }
 
     @Override
@@ -71,7 +71,7 @@ class RenewalRoute implements DirectRoute {
     @Override
     public Mono<Void> answer(NettyExchange exchange) {
         var client = new Client(null, exchange.address());
-        if (limits.acquireRenewal(client) instanceof Permit.Later(var delay)) {
+        if (limits.acquireRefresh(client) instanceof Permit.Later(var delay)) {
             return exchange.tooManyRequests(delay);
         }
         if (!AccessCookie.isSameOrigin(exchange)) {
@@ -98,7 +98,7 @@ class RenewalRoute implements DirectRoute {
 
     private Mono<Void> send(Reply reply, NettyExchange exchange, long startNanos) {
         if (HttpStatusCode.valueOf(reply.status()).is2xxSuccessful()) {
-            load.recordRenewal(startNanos);
+            load.recordRefresh(startNanos);
         }
         if (reply.status() == GatewayProblem.UNAUTHENTICATED.status()) {
             problems.refusedInBatch(PATH, exchange.address());

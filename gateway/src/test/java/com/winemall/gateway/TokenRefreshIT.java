@@ -15,15 +15,15 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
 @GatewayTest
-class RenewalsIT {
+class TokenRefreshIT {
 
     private static final String PATH = "/api/session/refresh";
-    private static final String BATCHES = "/batches/renewals";
+    private static final String BATCHES = "/batches/token-refreshes";
 
     private final List<JsonNode> batches = new CopyOnWriteArrayList<>();
     private final int port;
 
-    RenewalsIT(@LocalServerPort int port) {
+    TokenRefreshIT(@LocalServerPort int port) {
         this.port = port;
     }
 
@@ -33,7 +33,7 @@ class RenewalsIT {
                 BATCHES,
                 batch -> {
                     batches.add(batch);
-                    return Mono.just(batch.valueStream().map(RenewalsIT::replyTo).toList());
+                    return Mono.just(batch.valueStream().map(TokenRefreshIT::replyTo).toList());
                 });
     }
 
@@ -44,7 +44,7 @@ class RenewalsIT {
 
     @Test
     void a_crowd_behind_one_address_shares_batches_and_each_browser_gets_its_own_cookies() {
-        var responses = renewAtOnce(Client.of(port), 30);
+        var responses = refreshAtOnce(Client.of(port), 30);
 
         for (int i = 0; i < responses.size(); i++) {
             assertThat(responses.get(i).status()).isEqualTo(204);
@@ -55,7 +55,7 @@ class RenewalsIT {
         assertThat(batches).hasSizeLessThan(30);
         assertThat(batches.stream().flatMap(JsonNode::valueStream))
                 .hasSize(30)
-                .anyMatch(renewal -> renewal.get("waitedMillis").asLong() > 0);
+                .anyMatch(refresh -> refresh.get("waitedMillis").asLong() > 0);
     }
 
     @Test
@@ -79,10 +79,10 @@ class RenewalsIT {
 
     @Test
     void an_address_has_a_rate_limit() {
-        var responses = renewAtOnce(Client.of(port), 80);
+        var responses = refreshAtOnce(Client.of(port), 80);
 
         assertThat(responses).extracting(Client.Response::status).containsOnly(204, 429);
-        assertThat(renew(Client.of(port), "other").status()).isEqualTo(204);
+        assertThat(refresh(Client.of(port), "other").status()).isEqualTo(204);
     }
 
     @Test
@@ -102,7 +102,7 @@ class RenewalsIT {
     }
 
     @Test
-    void another_site_cannot_renew_a_login() {
+    void another_site_cannot_refresh_a_login() {
         var response =
                 Client.of(port).post(PATH, "Cookie", "refresh=r", "Sec-Fetch-Site", "cross-site");
 
@@ -112,21 +112,21 @@ class RenewalsIT {
 
     @Test
     void a_cookie_that_is_no_token_is_routed_instead_of_being_queued() {
-        assertThat(renew(Client.of(port), "x".repeat(65)).status()).isEqualTo(200);
+        assertThat(refresh(Client.of(port), "x".repeat(65)).status()).isEqualTo(200);
         assertThat(batches).isEmpty();
     }
 
     @Test
-    void visitors_do_not_use_up_the_renewals_of_their_address() {
+    void visitors_do_not_use_up_the_refreshes_of_their_address() {
         var client = Client.of(port);
         assertThat(IntStream.range(0, 80).map(_ -> client.get("/api/live").status())).contains(429);
 
-        assertThat(renewAtOnce(client, 10)).extracting(Client.Response::status).containsOnly(204);
+        assertThat(refreshAtOnce(client, 10)).extracting(Client.Response::status).containsOnly(204);
     }
 
     @Test
     void a_refusal_is_passed_on() {
-        var response = renew(Client.of(port), "unknown");
+        var response = refresh(Client.of(port), "unknown");
 
         assertThat(response.status()).isEqualTo(401);
         assertThat(response.code()).isEqualTo("BAD_CREDENTIALS");
@@ -139,38 +139,38 @@ class RenewalsIT {
         FakeBackends.USERS.script(BATCHES, _ -> Mono.just(List.of()));
 
         for (int i = 0; i < 5; i++) {
-            var response = renew(Client.of(port), "r");
+            var response = refresh(Client.of(port), "r");
             assertThat(response.status()).isEqualTo(503);
             assertThat(response.header("Set-Cookie")).isEmpty();
         }
 
         answerBatches();
-        assertThat(renew(Client.of(port), "r").status()).isEqualTo(204);
+        assertThat(refresh(Client.of(port), "r").status()).isEqualTo(204);
     }
 
-    private static List<Client.Response> renewAtOnce(Client client, int browsers) {
+    private static List<Client.Response> refreshAtOnce(Client client, int browsers) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var sent =
                     IntStream.range(0, browsers)
                             .mapToObj(i ->
                                     CompletableFuture.supplyAsync(
-                                            () -> renew(client, "" + i), threads))
+                                            () -> refresh(client, "" + i), threads))
                             .toList();
             return sent.stream().map(CompletableFuture::join).toList();
         }
     }
 
-    private static Client.Response renew(Client client, String token) {
+    private static Client.Response refresh(Client client, String token) {
         return client.post(PATH, "Cookie", "refresh=" + token, "Sec-Fetch-Site", "same-origin");
     }
 
-    private static Reply replyTo(JsonNode renewal) {
-        var token = renewal.get("token").asString();
+    private static Reply replyTo(JsonNode refresh) {
+        var token = refresh.get("token").asString();
         return token.equals("unknown")
                 ? new Reply(401, List.of("refresh="), "{\"code\":\"BAD_CREDENTIALS\"}")
                 : new Reply(
                         204,
-                        List.of("refresh=after-" + token, "https=" + renewal.get("https")),
+                        List.of("refresh=after-" + token, "https=" + refresh.get("https")),
                         "");
     }
 
