@@ -7875,7 +7875,7 @@ components:
         - STAFF_INVITED
         - ROLE_CHANGED
         - ROLE_REMOVED
-        - SECOND_FACTOR_RESET
+        - TWO_FACTOR_RESET
         - WEBHOOK_ADDED
         - WEBHOOK_CHANGED
         - WEBHOOK_SECRET_REPLACED

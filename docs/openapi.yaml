@@ -1265,11 +1265,11 @@ paths:
   /api/auth/login:
     post:
       description: |-
-        Returns a JWT access token, valid for 15 minutes, and a refresh token, valid for 30 days. With two-factor authentication and a correct password, a missing `code` returns `CODE_REQUIRED` and an incorrect one `WRONG_SECOND_FACTOR`. After 5 consecutive incorrect passwords, the client receives `LOGIN_LOCKED` with `Retry-After`; the first lockout lasts 30 seconds.
+        Returns a JWT access token, valid for 15 minutes, and a refresh token, valid for 30 days. With two-factor authentication and a correct password, a missing `code` returns `CODE_REQUIRED` and an incorrect one `WRONG_TWO_FACTOR_CODE`. After 5 consecutive incorrect passwords, the client receives `LOGIN_LOCKED` with `Retry-After`; the first lockout lasts 30 seconds.
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_TWO_FACTOR_CODE`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
       operationId: authLogin
       requestBody:
         content:
@@ -1301,7 +1301,7 @@ paths:
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 401 CODE_REQUIRED
-      - 401 WRONG_SECOND_FACTOR
+      - 401 WRONG_TWO_FACTOR_CODE
       - 403 ACCOUNT_BLOCKED
       - 429 LOGIN_LOCKED
   /api/auth/login-links:
@@ -13080,7 +13080,7 @@ paths:
 
         **Roles:** none; no authentication is required.
 
-        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_TWO_FACTOR_CODE`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
       operationId: sessionLogin
       requestBody:
         content:
@@ -13100,7 +13100,7 @@ paths:
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 401 CODE_REQUIRED
-      - 401 WRONG_SECOND_FACTOR
+      - 401 WRONG_TWO_FACTOR_CODE
       - 403 ACCOUNT_BLOCKED
       - 429 LOGIN_LOCKED
   /api/session/guest:
@@ -14497,15 +14497,15 @@ paths:
       - 409 LAST_ADMINISTRATOR
       x-roles:
       - ADMIN
-  /api/staff/{id}/second-factor:
+  /api/staff/{id}/two-factor:
     delete:
       description: |-
-        Removes the second factor and all passkeys of a staff member or customer, and revokes their sessions. Returns 403 for your own ID. Requires a login within the last five minutes (step-up authentication).
+        Removes two-factor authentication and all passkeys of a staff member or customer, and revokes their sessions. Returns 403 for your own ID. Requires a login within the last five minutes (step-up authentication).
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`.
-      operationId: secondFactorReset
+      operationId: twoFactorReset
       parameters:
       - description: The user ID.
         in: path
@@ -14521,7 +14521,7 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Reset a user's two-factor authentication
       tags:
-      - SecondFactor
+      - TwoFactor
       x-problem-codes:
       - 401 INSUFFICIENT_USER_AUTHENTICATION
       - 404 NOT_FOUND
@@ -15314,7 +15314,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 403 `EMAIL_NOT_CONFIRMED`, `FRESH_LOGIN_REQUIRED`; 409 `TOO_MANY_PASSKEYS`; 429 `LOGIN_LOCKED`.
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_TWO_FACTOR_CODE`; 403 `EMAIL_NOT_CONFIRMED`, `FRESH_LOGIN_REQUIRED`; 409 `TOO_MANY_PASSKEYS`; 429 `LOGIN_LOCKED`.
       operationId: passkeyBeginAdding
       requestBody:
         content:
@@ -15337,7 +15337,7 @@ paths:
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 401 CODE_REQUIRED
-      - 401 WRONG_SECOND_FACTOR
+      - 401 WRONG_TWO_FACTOR_CODE
       - 403 EMAIL_NOT_CONFIRMED
       - 403 FRESH_LOGIN_REQUIRED
       - 409 TOO_MANY_PASSKEYS
@@ -15463,15 +15463,15 @@ paths:
       - CustomerRecord
       x-roles:
       - CUSTOMER
-  /api/users/me/second-factor:
+  /api/users/me/two-factor:
     delete:
       description: |-
         Requires the password and a code. If two-factor authentication is `required` for the user, also revokes all sessions and removes all passkeys.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 429 `LOGIN_LOCKED`.
-      operationId: secondFactorRemove
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_TWO_FACTOR_CODE`; 429 `LOGIN_LOCKED`.
+      operationId: twoFactorRemove
       requestBody:
         content:
           application/json:
@@ -15485,11 +15485,11 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Disable two-factor authentication
       tags:
-      - SecondFactor
+      - TwoFactor
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 401 CODE_REQUIRED
-      - 401 WRONG_SECOND_FACTOR
+      - 401 WRONG_TWO_FACTOR_CODE
       - 429 LOGIN_LOCKED
       x-roles:
       - CUSTOMER
@@ -15498,7 +15498,7 @@ paths:
         If `required` is true, the user's access tokens carry their staff role only while two-factor authentication is enabled.
 
         **Roles:** `CUSTOMER`.
-      operationId: secondFactorState
+      operationId: twoFactorState
       responses:
         "200":
           content:
@@ -15510,17 +15510,17 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Retrieve two-factor authentication status
       tags:
-      - SecondFactor
+      - TwoFactor
       x-roles:
       - CUSTOMER
     post:
       description: |-
-        Requires the password. Returns the TOTP secret for an authenticator app. Complete the setup with `POST /api/users/me/second-factor/confirmation`.
+        Requires the password. Returns the TOTP secret for an authenticator app. Complete the setup with `POST /api/users/me/two-factor/confirmation`.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `EMAIL_NOT_CONFIRMED`; 409 `SECOND_FACTOR_ON`; 429 `LOGIN_LOCKED`.
-      operationId: secondFactorEnrol
+        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `EMAIL_NOT_CONFIRMED`; 409 `TWO_FACTOR_ON`; 429 `LOGIN_LOCKED`.
+      operationId: twoFactorEnrol
       requestBody:
         content:
           application/json:
@@ -15538,23 +15538,23 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Set up two-factor authentication
       tags:
-      - SecondFactor
+      - TwoFactor
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 403 EMAIL_NOT_CONFIRMED
-      - 409 SECOND_FACTOR_ON
+      - 409 TWO_FACTOR_ON
       - 429 LOGIN_LOCKED
       x-roles:
       - CUSTOMER
-  /api/users/me/second-factor/confirmation:
+  /api/users/me/two-factor/confirmation:
     post:
       description: |-
         Verifies the first TOTP code, revokes the user's other sessions and removes all passkeys. Returns single-use `recoveryCodes`.
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 401 `WRONG_SECOND_FACTOR`; 409 `SECOND_FACTOR_ON`; 429 `LOGIN_LOCKED`.
-      operationId: secondFactorConfirm
+        **Problem codes:** 401 `WRONG_TWO_FACTOR_CODE`; 409 `TWO_FACTOR_ON`; 429 `LOGIN_LOCKED`.
+      operationId: twoFactorConfirm
       requestBody:
         content:
           application/json:
@@ -15572,10 +15572,10 @@ paths:
           $ref: "#/components/responses/Problem"
       summary: Enable two-factor authentication
       tags:
-      - SecondFactor
+      - TwoFactor
       x-problem-codes:
-      - 401 WRONG_SECOND_FACTOR
-      - 409 SECOND_FACTOR_ON
+      - 401 WRONG_TWO_FACTOR_CODE
+      - 409 TWO_FACTOR_ON
       - 429 LOGIN_LOCKED
       x-roles:
       - CUSTOMER
@@ -29631,7 +29631,7 @@ components:
           - SUPPORT
           - ACCOUNTING
           - ADMIN
-        secondFactor:
+        twoFactor:
           type: boolean
           description: True in the staff list if two-factor authentication is enabled;
             otherwise absent.
@@ -32295,7 +32295,7 @@ x-tagGroups:
 - name: Accounts
   tags:
   - User
-  - SecondFactor
+  - TwoFactor
   - Identification
   - Marketing
 - name: Inventory

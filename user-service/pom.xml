@@ -29,13 +29,13 @@
       <artifactId>spring-boot-starter-data-jpa</artifactId>
     </dependency>
     <dependency>
-      <!-- Codes of second factors. -->
+      <!-- Two-factor codes. -->
       <groupId>com.eatthepath</groupId>
       <artifactId>java-otp</artifactId>
       <version>0.4.0</version>
     </dependency>
     <dependency>
-      <!-- The starter's QrCode draws the second factor's secret with it. -->
+      <!-- The starter's QrCode draws the two-factor secret with it. -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
       <version>${zxing.version}</version>

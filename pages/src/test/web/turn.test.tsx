@@ -70,7 +70,7 @@ test("the notice appears after two seconds, and goes with the answer", async () 
 test.each([
   ["a wrong password", refusal(401, "BAD_CREDENTIALS"), {}],
   ["a locked login", refusal(429, "LOGIN_LOCKED"), {}],
-  ["the code of a second factor", busy, { code: "123456" }],
+  ["a two-factor code", busy, { code: "123456" }],
 ])("%s is not repeated", async (_, answer, more) => {
   shop.mockImplementation(answer);
 

@@ -22,7 +22,7 @@
 - name: Authentication
   tags: [Auth, Session, Provider, Passkey, ResetPassword, ClaimAccount, Key]
 - name: Accounts
-  tags: [User, SecondFactor, Identification, Marketing]
+  tags: [User, TwoFactor, Identification, Marketing]
 - name: Inventory
   tags: [Stock, StockUpdate, Shortage, Replenishment, Delivery]
 - name: Product imports

@@ -888,8 +888,8 @@ export interface paths {
     "/api/staff/{id}": {
         delete: operations["staffRemove"];
     };
-    "/api/staff/{id}/second-factor": {
-        delete: operations["secondFactorReset"];
+    "/api/staff/{id}/two-factor": {
+        delete: operations["twoFactorReset"];
     };
     "/api/stores": {
         get: operations["fulfilmentStores"];
@@ -962,13 +962,13 @@ export interface paths {
     "/api/users/me/record": {
         get: operations["customerRecordOwnRecord"];
     };
-    "/api/users/me/second-factor": {
-        get: operations["secondFactorState"];
-        post: operations["secondFactorEnrol"];
-        delete: operations["secondFactorRemove"];
+    "/api/users/me/two-factor": {
+        get: operations["twoFactorState"];
+        post: operations["twoFactorEnrol"];
+        delete: operations["twoFactorRemove"];
     };
-    "/api/users/me/second-factor/confirmation": {
-        post: operations["secondFactorConfirm"];
+    "/api/users/me/two-factor/confirmation": {
+        post: operations["twoFactorConfirm"];
     };
     "/api/users/search": {
         get: operations["userSearch"];
@@ -3997,7 +3997,7 @@ export interface components {
             id: string;
             name: string;
             role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
-            secondFactor?: boolean;
+            twoFactor?: boolean;
             status: "INVITED" | "ACTIVE";
         };
         Start: {
@@ -9989,7 +9989,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    secondFactorReset: {
+    twoFactorReset: {
         parameters: {
             path: {
                 id: string;
@@ -10386,7 +10386,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    secondFactorState: {
+    twoFactorState: {
         responses: {
             200: {
                 content: {
@@ -10396,7 +10396,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    secondFactorEnrol: {
+    twoFactorEnrol: {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["Password"];
@@ -10411,7 +10411,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    secondFactorRemove: {
+    twoFactorRemove: {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PasswordAndCode"];
@@ -10423,7 +10423,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    secondFactorConfirm: {
+    twoFactorConfirm: {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["Code"];

@@ -8,7 +8,7 @@ import { LogOutButton } from "../common/LogOutButton";
 import { logInFirst } from "../common/user";
 import { Page } from "../common/Page";
 import { go } from "../common/router";
-import { SecondFactor } from "../common/SecondFactor";
+import { TwoFactor } from "../common/TwoFactor";
 import { isLoggedIn } from "../common/session";
 import { shop } from "../common/shop";
 import { useLoaded } from "../common/useLoaded";
@@ -30,7 +30,7 @@ export function Layout({
   const { data, problem, isAway } = useLoaded(isLoggedIn() ? "/api/users/me" : undefined);
   const isStranger = !isLoggedIn() || problem !== undefined;
   useEffect(() => void (isStranger && logInFirst()), [isStranger]);
-  const factorPath = isLoggedIn() ? "/api/users/me/second-factor" : undefined;
+  const factorPath = isLoggedIn() ? "/api/users/me/two-factor" : undefined;
   const { data: factor, problem: factorProblem } = useLoaded(factorPath);
   // The set-up stays until the page is loaded again, because it shows the recovery codes only once.
   const isSettingUp = useRef(false);
@@ -58,7 +58,7 @@ export function Layout({
       {isStaff && <Tabs current={area} />}
       {isStaff && children}
       {isStaff && <StepUp of={data} needsCode={factor?.on ?? false} />}
-      {isSettingUp.current && <SetUpSecondFactor />}
+      {isSettingUp.current && <SetUpTwoFactor />}
       {isReady && !isStaff && (
         <Page title={text.notStaff} class="message">
           <h1>{text.notStaff}</h1>
@@ -72,15 +72,15 @@ export function Layout({
   );
 }
 
-const SetUpSecondFactor = () => (
-  <Page title={text.secondFactor.first} class="message">
-    <h1>{text.secondFactor.first}</h1>
-    <p>{text.secondFactor.why}</p>
-    <SecondFactor
+const SetUpTwoFactor = () => (
+  <Page title={text.twoFactor.first} class="message">
+    <h1>{text.twoFactor.first}</h1>
+    <p>{text.twoFactor.why}</p>
+    <TwoFactor
       isOpen
       whenOn={
         <button class="button primary" type="button" onClick={() => location.reload()}>
-          {text.secondFactor.toConsole}
+          {text.twoFactor.toConsole}
         </button>
       }
     />

@@ -36,24 +36,24 @@ export function StaffPage() {
             ),
           },
           {
-            title: text.secondFactor.title,
+            title: text.twoFactor.title,
             cell: (colleague, update) => (
               <>
-                {colleague.secondFactor ? text.secondFactor.on : text.secondFactor.off}
-                {colleague.secondFactor && colleague.id !== staff.get()?.id && (
+                {colleague.twoFactor ? text.twoFactor.on : text.twoFactor.off}
+                {colleague.twoFactor && colleague.id !== staff.get()?.id && (
                   <ConfirmButton
-                    label={text.secondFactor.reset}
-                    title={text.secondFactor.resetTitle({ email: colleague.email })}
+                    label={text.twoFactor.reset}
+                    title={text.twoFactor.resetTitle({ email: colleague.email })}
                     keep={text.keep}
                     action={async () => {
                       await call(
                         "DELETE",
-                        apiPath("/api/staff/{id}/second-factor", { id: colleague.id }),
+                        apiPath("/api/staff/{id}/two-factor", { id: colleague.id }),
                       );
-                      update({ ...colleague, secondFactor: false });
+                      update({ ...colleague, twoFactor: false });
                     }}
                   >
-                    <p>{text.secondFactor.resetDetail}</p>
+                    <p>{text.twoFactor.resetDetail}</p>
                   </ConfirmButton>
                 )}
               </>

@@ -3,7 +3,7 @@ import { CurrentPassword } from "../common/CurrentPassword";
 import { Failure } from "../common/Failure";
 import { fieldsOf } from "../common/Field";
 import { remember, type User } from "../common/user";
-import { Code } from "../common/SecondFactor";
+import { Code } from "../common/TwoFactor";
 import { call, get, stepUp } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";

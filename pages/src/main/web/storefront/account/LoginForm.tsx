@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
-import { Code } from "../../common/SecondFactor";
+import { Code } from "../../common/TwoFactor";
 import { useAction } from "../../common/useAction";
 import { loginTexts as text } from "../../messages/later";
 import { LoginLinkButton } from "./LoginLink";

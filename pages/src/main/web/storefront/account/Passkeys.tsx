@@ -8,7 +8,7 @@ import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
 import { date } from "../../common/format";
 import { enter, user, type User } from "../../common/user";
-import { Code } from "../../common/SecondFactor";
+import { Code } from "../../common/TwoFactor";
 import { useQuery } from "../../common/router";
 import { call, isRefusal } from "../../common/session";
 import { useAction } from "../../common/useAction";

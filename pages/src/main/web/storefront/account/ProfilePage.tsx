@@ -24,14 +24,14 @@ import { userData } from "./userData";
 import { NewPassword } from "./NewPassword";
 import { Passkeys } from "./Passkeys";
 import { ProviderLinks } from "./Providers";
-import { SecondFactor } from "../../common/SecondFactor";
+import { TwoFactor } from "../../common/TwoFactor";
 import { orderedTitleOf } from "../../common/wineTexts";
 
 const ME = "/api/users/me";
 
 export function ProfilePage() {
   const loaded = useLoaded(ME);
-  // A new second factor ends the passkeys and the other logins, so their lists are loaded again.
+  // Enabling two-factor authentication ends the passkeys and the other logins, so their lists are loaded again.
   const [factorChanges, setFactorChanges] = useState(0);
   const user = loaded.data;
   if (!user) return <Unloaded loaded={loaded} />;
@@ -123,7 +123,7 @@ export function ProfilePage() {
         )}
         <Passkeys key={factorChanges} of={user} />
         <ProviderLinks hasPassword={hasPassword} />
-        {hasPassword && <SecondFactor onConfirmed={() => setFactorChanges(factorChanges + 1)} />}
+        {hasPassword && <TwoFactor onConfirmed={() => setFactorChanges(factorChanges + 1)} />}
         <Logins key={`logins ${factorChanges}`} hasPassword={hasPassword} />
       </Group>
       <Group title={text.groups.privacy}>

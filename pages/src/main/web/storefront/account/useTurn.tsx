@@ -47,7 +47,7 @@ export function useTurn() {
   /** Logs in, and stays on the page. */
   async function openSession(credentials: Api["Credentials"]) {
     const send = () => call("POST", "/api/session", { body: credentials });
-    // A repeated code of a second factor may be spent or expired, and would count as a wrong one.
+    // A repeated two-factor code may be spent or expired, and would count as a wrong one.
     await (credentials.code ? send() : inTurn(send));
   }
 

@@ -249,10 +249,10 @@ create table password_guess (
 
 create index password_guess_last_at on password_guess (last_at);
 
--- Module secondfactor
+-- Module twofactor
 
 -- An app on the user's phone computes codes from the secret (TOTP, RFC 6238).
-create table second_factor (
+create table two_factor (
     customer_id    uuid primary key references user_account (id) on delete cascade,
     secret         bytea   not null,               -- encrypted
     confirmed      boolean not null default false, -- whether logins ask for a code

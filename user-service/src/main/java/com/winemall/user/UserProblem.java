@@ -34,12 +34,12 @@ public interface UserProblem {
 
     /// This is reported only if the password was right.
     Problem CODE_REQUIRED =
-            new Problem("CODE_REQUIRED", 401, "This account needs a code from its second factor");
+            new Problem("CODE_REQUIRED", 401, "This account needs a two-factor code");
 
-    Problem WRONG_SECOND_FACTOR =
-            new Problem("WRONG_SECOND_FACTOR", 401, "The code is wrong or has already been used");
-    Problem SECOND_FACTOR_ON =
-            new Problem("SECOND_FACTOR_ON", 409, "The account already has a second factor");
+    Problem WRONG_TWO_FACTOR_CODE =
+            new Problem("WRONG_TWO_FACTOR_CODE", 401, "The code is wrong or has already been used");
+    Problem TWO_FACTOR_ON =
+            new Problem("TWO_FACTOR_ON", 409, "The account already has two-factor authentication");
     Problem PROVIDER_LOGIN_FAILED =
             new Problem("PROVIDER_LOGIN_FAILED", 401, "The login at the provider is not valid");
 

@@ -79,11 +79,11 @@ class CustomerPagesIT extends ConsoleTest {
     }
 
     @Test
-    void staff_of_a_real_shop_set_up_a_second_factor_before_the_console_opens()
+    void staff_of_a_real_shop_set_up_two_factor_authentication_before_the_console_opens()
             throws InvalidKeyException {
         var staff = newStaff("SUPPORT");
         // The local mall does not require it.
-        alter("/api/users/me/second-factor", factor -> ((ObjectNode) factor).put("required", true));
+        alter("/api/users/me/two-factor", factor -> ((ObjectNode) factor).put("required", true));
         logInWithForm(staff);
         open("/console/customers");
 

@@ -746,16 +746,16 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_user_with_a_second_factor_is_asked_for_the_code() throws InvalidKeyException {
+    void a_user_with_two_factor_authentication_is_asked_for_the_code() throws InvalidKeyException {
         var user = shop.newShopper().login();
         var secret =
-                user.post("/api/users/me/second-factor", Map.of("password", user.password()))
+                user.post("/api/users/me/two-factor", Map.of("password", user.password()))
                         .expect(201)
                         .body()
                         .get("secret")
                         .asString();
         user.post(
-                        "/api/users/me/second-factor/confirmation",
+                        "/api/users/me/two-factor/confirmation",
                         Map.of("code", codeOf(secret, shop.now())))
                 .expect(200);
         open("/login");

@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// With `--winemall.reset-password=ADDRESS` the process prints a link that sets a new password for
-/// this user, removes the user's second factor, and ends. It needs the database only: an
+/// this user, removes the user's two-factor authentication, and ends. It needs the database only: an
 /// administrator gets in again even when no mail is delivered.
 final class ResetPasswordCommand
         implements ApplicationContextInitializer<ConfigurableApplicationContext> {
@@ -62,7 +62,7 @@ final class ResetPasswordCommand
                                             () -> true));
             // A command that fails leaves the account as it was.
             if (token.isPresent()) {
-                jdbc.sql("delete from second_factor where customer_id = :id")
+                jdbc.sql("delete from two_factor where customer_id = :id")
                         .param("id", user.orElseThrow())
                         .update();
             }

@@ -38,7 +38,7 @@ class AuthController {
                     """
                     Returns a JWT access token, valid for 15 minutes, and a refresh token, valid for
                     30 days. With two-factor authentication and a correct password, a missing `code`
-                    returns `CODE_REQUIRED` and an incorrect one `WRONG_SECOND_FACTOR`. After 5
+                    returns `CODE_REQUIRED` and an incorrect one `WRONG_TWO_FACTOR_CODE`. After 5
                     consecutive incorrect passwords, the client receives `LOGIN_LOCKED` with
                     `Retry-After`; the first lockout lasts 30 seconds.
                     """)
@@ -46,7 +46,7 @@ class AuthController {
     @ProblemCodes({
         "401 BAD_CREDENTIALS",
         "401 CODE_REQUIRED",
-        "401 WRONG_SECOND_FACTOR",
+        "401 WRONG_TWO_FACTOR_CODE",
         "403 ACCOUNT_BLOCKED",
         "429 LOGIN_LOCKED"
     })

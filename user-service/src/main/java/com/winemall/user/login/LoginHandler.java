@@ -6,7 +6,7 @@ import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.users.AccountBlockedException;
 import com.winemall.user.users.User;
 import com.winemall.user.users.PasswordVerifier;
-import com.winemall.user.secondfactor.SecondFactorService;
+import com.winemall.user.twofactor.TwoFactorService;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.token.AccessTokenIssuer;
@@ -20,36 +20,36 @@ import org.springframework.transaction.support.TransactionOperations;
 class LoginHandler {
 
     private final PasswordVerifier verifier;
-    private final SecondFactorService secondFactors;
+    private final TwoFactorService twoFactor;
     private final SessionRepository sessions;
     private final AccessTokenIssuer accessTokens;
     private final TransactionOperations transaction;
 
     LoginHandler(
             PasswordVerifier verifier,
-            SecondFactorService secondFactors,
+            TwoFactorService twoFactor,
             SessionRepository sessions,
             AccessTokenIssuer accessTokens,
             TransactionOperations transaction) {
         this.verifier = verifier;
-        this.secondFactors = secondFactors;
+        this.twoFactor = twoFactor;
         this.sessions = sessions;
         this.accessTokens = accessTokens;
         this.transaction = transaction;
     }
 
     /// @throws ProblemException `BAD_CREDENTIALS`, `LOGIN_LOCKED`, `CODE_REQUIRED` or
-    ///   `WRONG_SECOND_FACTOR`
+    ///   `WRONG_TWO_FACTOR_CODE`
     TokenPair login(Credentials credentials, String client) {
         var verified = verifier.verify(credentials.email(), credentials.password(), client);
         boolean hasShownCode =
                 credentials.code() != null
-                        && secondFactors.verify(verified.user(), credentials.code());
+                        && twoFactor.verify(verified.user(), credentials.code());
         return transaction.execute(_ -> {
             var user = verifier.lock(verified);
             if (!hasShownCode) {
-                // This check needs the lock, because a second factor may just have been set up.
-                secondFactors.verify(user, null);
+                // This check needs the lock, because two-factor authentication may just have been set up.
+                twoFactor.verify(user, null);
             }
             return tokens(user, open(user, null, "password"));
         });
@@ -78,7 +78,7 @@ class LoginHandler {
     }
 
     TokenPair tokens(User user, Session session) {
-        var accessToken = accessTokens.issue(user, secondFactors.roleOf(user), session);
+        var accessToken = accessTokens.issue(user, twoFactor.roleOf(user), session);
         return pair(accessToken, session.refreshToken());
     }
 

@@ -123,7 +123,7 @@ class PasskeyController {
     @ProblemCodes({
         "401 BAD_CREDENTIALS",
         "401 CODE_REQUIRED",
-        "401 WRONG_SECOND_FACTOR",
+        "401 WRONG_TWO_FACTOR_CODE",
         "403 EMAIL_NOT_CONFIRMED",
         "403 FRESH_LOGIN_REQUIRED",
         "409 TOO_MANY_PASSKEYS",

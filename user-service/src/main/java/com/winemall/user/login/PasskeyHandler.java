@@ -20,7 +20,7 @@ import com.winemall.user.passkey.PasskeyRefusedException;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
-import com.winemall.user.secondfactor.SecondFactorService;
+import com.winemall.user.twofactor.TwoFactorService;
 import com.winemall.user.session.SessionRepository;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Adds and removes passkeys, and issues tokens for them. A passkey replaces both the password and
-/// the code of a second factor, so adding one needs both.
+/// a two-factor code, so adding one needs both.
 @Component
 class PasskeyHandler {
 
@@ -40,7 +40,7 @@ class PasskeyHandler {
     private final PasskeyChallengeService challenges;
     private final RelyingParty relyingParty;
     private final UserRepository users;
-    private final SecondFactorService secondFactors;
+    private final TwoFactorService twoFactor;
     private final SessionRepository sessions;
     private final LoginHandler logins;
     private final UserEventPublisher events;
@@ -51,7 +51,7 @@ class PasskeyHandler {
             PasskeyChallengeService challenges,
             RelyingParty relyingParty,
             UserRepository users,
-            SecondFactorService secondFactors,
+            TwoFactorService twoFactor,
             SessionRepository sessions,
             LoginHandler logins,
             UserEventPublisher events,
@@ -60,7 +60,7 @@ class PasskeyHandler {
         this.challenges = challenges;
         this.relyingParty = relyingParty;
         this.users = users;
-        this.secondFactors = secondFactors;
+        this.twoFactor = twoFactor;
         this.sessions = sessions;
         this.logins = logins;
         this.events = events;
@@ -99,7 +99,7 @@ class PasskeyHandler {
                     "Confirm your email address with the link that we sent you, then add the passkey");
         }
         requireRoom(user);
-        return challenges.issue(scopeToAdd(user, secondFactors.verify(user, code)));
+        return challenges.issue(scopeToAdd(user, twoFactor.verify(user, code)));
     }
 
     /// @throws ProblemException `PASSKEY_REFUSED`, `TOO_MANY_PASSKEYS` or `ACCOUNT_BLOCKED`
@@ -107,7 +107,7 @@ class PasskeyHandler {
         var credential = relyingParty.verifyNew(id, answer);
         return transaction.execute(_ -> {
             var user = lock(id);
-            challenges.spend(answer.challenge(), scopeToAdd(user, secondFactors.isOn(id)));
+            challenges.spend(answer.challenge(), scopeToAdd(user, twoFactor.isOn(id)));
             requireRoom(user);
             var passkey =
                     passkeys.add(credential, answer.name())
@@ -133,7 +133,7 @@ class PasskeyHandler {
         });
     }
 
-    /// The scope names what the user has shown, so a new password or a new second factor makes an
+    /// The scope names what the user has shown, so a new password or enabling two-factor authentication makes an
     /// open challenge worthless.
     private static String scopeToAdd(User user, boolean withCode) {
         return "add " + user.id() + " " + withCode + " " + user.passwordHash();

@@ -13,7 +13,7 @@ import com.winemall.user.users.UserRepository;
 import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.users.VerifiedPassword;
 import com.winemall.user.oidc.Identity;
-import com.winemall.user.secondfactor.SecondFactorService;
+import com.winemall.user.twofactor.TwoFactorService;
 import com.winemall.user.session.SessionRepository;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -35,7 +35,7 @@ class ProviderLoginHandler {
     private final UserRepository users;
     private final PasswordVerifier verifier;
     private final SignUpWithoutPasswordHandler signUp;
-    private final SecondFactorService secondFactors;
+    private final TwoFactorService twoFactor;
     private final SessionRepository sessions;
     private final LoginHandler logins;
 
@@ -45,7 +45,7 @@ class ProviderLoginHandler {
             UserRepository users,
             PasswordVerifier verifier,
             SignUpWithoutPasswordHandler signUp,
-            SecondFactorService secondFactors,
+            TwoFactorService twoFactor,
             SessionRepository sessions,
             LoginHandler logins) {
         this.pending = pending;
@@ -53,7 +53,7 @@ class ProviderLoginHandler {
         this.users = users;
         this.verifier = verifier;
         this.signUp = signUp;
-        this.secondFactors = secondFactors;
+        this.twoFactor = twoFactor;
         this.sessions = sessions;
         this.logins = logins;
     }
@@ -119,13 +119,13 @@ class ProviderLoginHandler {
         return tokens;
     }
 
-    /// Starts the login, but not for staff or users with a second factor. A provider must not be
-    /// a way around the second factor, or into the console.
+    /// Starts the login, but not for staff or users with two-factor authentication. A provider must not be
+    /// a way around two-factor authentication, or into the console.
     private TokenPair open(User user, Identity identity) {
-        if (user.role() != Role.CUSTOMER || secondFactors.isOn(user.id())) {
+        if (user.role() != Role.CUSTOMER || twoFactor.isOn(user.id())) {
             throw new ProblemException(
                     UserProblem.PASSWORD_REQUIRED,
-                    "Staff and users with a second factor cannot log in at a provider");
+                    "Staff and users with two-factor authentication cannot log in at a provider");
         }
         return logins.loginFrom(identity.provider(), user);
     }

@@ -52,7 +52,7 @@ class SessionController {
     @ProblemCodes({
         "401 BAD_CREDENTIALS",
         "401 CODE_REQUIRED",
-        "401 WRONG_SECOND_FACTOR",
+        "401 WRONG_TWO_FACTOR_CODE",
         "403 ACCOUNT_BLOCKED",
         "429 LOGIN_LOCKED"
     })

@@ -7,7 +7,7 @@
             "oidc",
             "passkey",
             "password",
-            "secondfactor",
+            "twofactor",
             "secret",
             "session",
             "token"

@@ -73,7 +73,7 @@ public class ServiceSecret {
         MAILBOX_CLAIMS("HmacSHA256"),
         PASSKEY_CHALLENGES("HmacSHA256"),
         PROOFS_OF_WORK("HmacSHA256"),
-        SECOND_FACTORS("AES"),
+        TWO_FACTOR("AES"),
         PROVIDER_TOKENS("AES"),
         RECOVERY_CODES("HmacSHA256");
 

@@ -12,7 +12,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Closes the ways into the shop that an intruder may have opened with an administrator's account
 /// (ADR 97). The shop cannot tell a recovery from a routine change, so each new password, reset of
-/// the second factor and loss of the role counts as one.
+/// two-factor authentication and loss of the role counts as one.
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class AccountRecovery implements AccountDeletionListener {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param name the staff member's name
 /// @param role the current or offered role
 /// @param status whether the user is invited or active
-/// @param secondFactor true in the staff list if two-factor authentication is enabled; otherwise
+/// @param twoFactor true in the staff list if two-factor authentication is enabled; otherwise
 ///   absent
 record StaffMember(
         UUID id,
@@ -19,7 +19,7 @@ record StaffMember(
         String name,
         Role role,
         Status status,
-        @Nullable Boolean secondFactor) {
+        @Nullable Boolean twoFactor) {
 
     enum Status {
         INVITED,

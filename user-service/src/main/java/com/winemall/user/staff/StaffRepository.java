@@ -42,8 +42,8 @@ class StaffRepository {
                                        case when invitation.role is null
                                            then 'ACTIVE' else 'INVITED' end as status,
                                        (select true
-                                        from second_factor
-                                        where customer_id = user_account.id and confirmed) as second_factor
+                                        from two_factor
+                                        where customer_id = user_account.id and confirmed) as two_factor
                                 """
                                         + STAFF
                                         + """

@@ -325,7 +325,7 @@ public final class User extends EntityWithAssignedId<UUID> {
     }
 
     /// Whether the mailbox is the account's only credential. A guest cannot have a passkey, a login
-    /// provider or a second factor, because adding one needs a password or a provider login.
+    /// provider or two-factor authentication, because adding one needs a password or a provider login.
     public boolean isGuest() {
         return beganAsGuest && !hasPassword() && role == Role.CUSTOMER;
     }

@@ -45,10 +45,10 @@ class ResetPasswordCommandIT {
     }
 
     @Test
-    void the_printed_token_sets_a_new_password_and_the_second_factor_is_gone() {
+    void the_printed_token_sets_a_new_password_and_two_factor_authentication_is_gone() {
         var user = api.aUser();
         api.confirmed(user);
-        api.post("/api/users/me/second-factor", Map.of("password", Api.PASSWORD), user.bearer());
+        api.post("/api/users/me/two-factor", Map.of("password", Api.PASSWORD), user.bearer());
 
         var token = ResetPasswordCommand.createToken(service, user.email()).orElseThrow();
 
@@ -57,7 +57,7 @@ class ResetPasswordCommandIT {
                 .isEqualTo(204);
         assertThat(api.login(user.email(), "a new password altogether").status()).isEqualTo(200);
         assertThat(
-                        jdbc.sql("select count(*) from second_factor where customer_id = :id")
+                        jdbc.sql("select count(*) from two_factor where customer_id = :id")
                                 .param("id", UUID.fromString(user.id()))
                                 .query(Integer.class)
                                 .single())

@@ -167,7 +167,7 @@ class GuestIT {
                         List.of(
                                 stranger.link(email, PASSWORD),
                                 api.post(
-                                        "/api/users/me/second-factor",
+                                        "/api/users/me/two-factor",
                                         Map.of("password", PASSWORD),
                                         bearer),
                                 api.patch(

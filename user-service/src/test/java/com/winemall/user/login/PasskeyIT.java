@@ -27,8 +27,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The rules of passkeys. `SecondFactorIT` and [ProviderLoginIT] have those for users with a
-/// second factor and without a password.
+/// The rules of passkeys. `TwoFactorIT` and [ProviderLoginIT] have those for users with two-factor authentication and without a password.
 @UserServiceTest
 class PasskeyIT {
 

@@ -209,11 +209,11 @@ class ProviderLoginIT {
     }
 
     @Test
-    void a_provider_is_no_way_around_a_second_factor() {
+    void a_provider_is_no_way_around_two_factor_authentication() {
         var user = linkedUser();
         api.confirmed(user);
-        api.post("/api/users/me/second-factor", Map.of("password", PASSWORD), user.bearer());
-        jdbc.sql("update second_factor set confirmed = true where customer_id = ?")
+        api.post("/api/users/me/two-factor", Map.of("password", PASSWORD), user.bearer());
+        jdbc.sql("update two_factor set confirmed = true where customer_id = ?")
                 .param(UUID.fromString(user.id()))
                 .update();
 

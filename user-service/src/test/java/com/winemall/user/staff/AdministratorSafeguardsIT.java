@@ -67,7 +67,7 @@ class AdministratorSafeguardsIT {
                 .isEqualTo("Bearer error=\"insufficient_user_authentication\", max_age=\"300\"");
         assertThat(invite(Api.anAddress(), "ADMIN", refreshed).outcome()).isEqualTo(STEP_UP);
         assertThat(api.delete(colleague, refreshed).outcome()).isEqualTo(STEP_UP);
-        assertThat(api.delete(colleague + "/second-factor", refreshed).outcome())
+        assertThat(api.delete(colleague + "/two-factor", refreshed).outcome())
                 .isEqualTo(STEP_UP);
         assertThat(notices()).isEmpty();
         var key = createKey("Till", logIn());
@@ -125,7 +125,7 @@ class AdministratorSafeguardsIT {
             strings = {
                 "new password",
                 "reset password",
-                "reset second factor",
+                "reset two-factor authentication",
                 "lost role",
                 "deletion"
             })
@@ -173,9 +173,9 @@ class AdministratorSafeguardsIT {
                                 "password",
                                 newPassword));
             }
-            case "reset second factor" -> {
-                api.post("/api/users/me/second-factor", Map.of("password", PASSWORD), logIn());
-                yield api.delete("/api/staff/" + owner.id() + "/second-factor", colleague);
+            case "reset two-factor authentication" -> {
+                api.post("/api/users/me/two-factor", Map.of("password", PASSWORD), logIn());
+                yield api.delete("/api/staff/" + owner.id() + "/two-factor", colleague);
             }
             case "lost role" -> api.delete("/api/staff/" + owner.id(), colleague);
             default ->

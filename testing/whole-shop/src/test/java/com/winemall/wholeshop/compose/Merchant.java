@@ -19,7 +19,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import tools.jackson.databind.JsonNode;
 
-/// The first administrator of a shop that has no simulators, and so demands a second factor.
+/// The first administrator of a shop that has no simulators, and so demands two-factor authentication.
 final class Merchant {
 
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
@@ -31,13 +31,13 @@ final class Merchant {
     private final Iterator<JsonNode> recoveryCodes;
     private String token;
 
-    /// Logs in for the first time, and sets up the second factor.
+    /// Logs in for the first time, and sets up two-factor authentication.
     Merchant(MallClient shop, String email, String password) throws GeneralSecurityException {
         this.shop = shop.patient();
         this.email = email;
         this.password = password;
         this.token = this.shop.login(email, password);
-        var path = "/api/users/me/second-factor";
+        var path = "/api/users/me/two-factor";
         var secret = post(path, Map.of("password", password)).expect(201).body().get("secret");
         var confirmed = post(path + "/confirmation", Map.of("code", totp(secret.asString())));
         this.recoveryCodes = confirmed.expect(200).body().get("recoveryCodes").iterator();

@@ -9,7 +9,7 @@ import { call, refresh } from "./session";
 import { useLoaded } from "./useLoaded";
 import { CurrentPassword } from "./CurrentPassword";
 
-const OWN = "/api/users/me/second-factor";
+const OWN = "/api/users/me/two-factor";
 
 type Enrolment = Api["Enrolment"];
 
@@ -22,11 +22,11 @@ type Props = {
 };
 
 /** Users protect their accounts with the codes of an app on their phone. */
-export function SecondFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
+export function TwoFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
   const { data, reload } = useLoaded(OWN);
   const [enrolment, setEnrolment] = useState<Enrolment>();
   const [recoveryCodes, setRecoveryCodes] = useState<string[]>();
-  const text = accountTexts.secondFactor;
+  const text = accountTexts.twoFactor;
   if (!data) return null;
 
   if (data.on)
@@ -72,7 +72,7 @@ export function SecondFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
       button={text.confirm}
       isOpen={isOpen}
       action={async (body: Fields<"code">) => {
-        const path = "/api/users/me/second-factor/confirmation";
+        const path = "/api/users/me/two-factor/confirmation";
         const answer = await call("POST", path, { body });
         setRecoveryCodes(answer.recoveryCodes);
         setEnrolment(undefined);
@@ -106,8 +106,8 @@ export function SecondFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
 export const Code = () => (
   <Field
     name="code"
-    label={accountTexts.secondFactor.code}
-    hint={accountTexts.secondFactor.codeHint}
+    label={accountTexts.twoFactor.code}
+    hint={accountTexts.twoFactor.codeHint}
     autocomplete="one-time-code"
     required
   />

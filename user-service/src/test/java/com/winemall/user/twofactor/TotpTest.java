@@ -1,4 +1,4 @@
-package com.winemall.user.secondfactor;
+package com.winemall.user.twofactor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package com.winemall.user.secondfactor;
+package com.winemall.user.twofactor;
 
 import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.bearer;
@@ -18,7 +18,7 @@ import com.winemall.user.users.UserRepository;
 import com.winemall.user.users.SecurityChangePublisher;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
-import com.winemall.user.secondfactor.SecondFactorService.SecondFactorSettings;
+import com.winemall.user.twofactor.TwoFactorService.TwoFactorSettings;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
@@ -35,9 +35,9 @@ import org.springframework.mock.env.MockEnvironment;
 import org.springframework.transaction.support.TransactionOperations;
 
 @UserServiceTest
-class SecondFactorIT {
+class TwoFactorIT {
 
-    private static final String OWN = "/api/users/me/second-factor";
+    private static final String OWN = "/api/users/me/two-factor";
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     private final AccountRecovery recovery;
@@ -52,7 +52,7 @@ class SecondFactorIT {
     private final ServiceSecret secret;
     private final TransactionOperations transaction;
 
-    SecondFactorIT(
+    TwoFactorIT(
             AccountRecovery recovery,
             SecurityChangePublisher securityChanges,
             PasskeyRepository passkeys,
@@ -95,12 +95,12 @@ class SecondFactorIT {
 
         assertThat(api.login(user.email(), "wrong").outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 CODE_REQUIRED");
-        assertThat(login(user, used).outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+        assertThat(login(user, used).outcome()).isEqualTo("401 WRONG_TWO_FACTOR_CODE");
         clock.advance(Duration.ofSeconds(30));
         assertThat(login(user, code(key)).status()).isEqualTo(200);
-        assertThat(login(user, code(key)).outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+        assertThat(login(user, code(key)).outcome()).isEqualTo("401 WRONG_TWO_FACTOR_CODE");
         assertThat(login(user, recoveryCode.toUpperCase(Locale.ROOT)).status()).isEqualTo(200);
-        assertThat(login(user, recoveryCode).outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+        assertThat(login(user, recoveryCode).outcome()).isEqualTo("401 WRONG_TWO_FACTOR_CODE");
         clock.advance(Duration.ofSeconds(30));
         var browser =
                 Map.of("email", user.email(), "password", PASSWORD, "code", " " + code(key));
@@ -115,7 +115,7 @@ class SecondFactorIT {
         clock.advance(Duration.ofSeconds(30));
 
         for (int i = 0; i < 5; i++) {
-            assertThat(login(user, "000000").outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+            assertThat(login(user, "000000").outcome()).isEqualTo("401 WRONG_TWO_FACTOR_CODE");
         }
 
         assertThat(login(user, code(key)).outcome()).isEqualTo("429 LOGIN_LOCKED");
@@ -132,14 +132,14 @@ class SecondFactorIT {
         confirm(other, enrol(other));
         clock.advance(Duration.ofSeconds(30));
 
-        assertThat(remove(user, "000000").outcome()).isEqualTo("401 WRONG_SECOND_FACTOR");
+        assertThat(remove(user, "000000").outcome()).isEqualTo("401 WRONG_TWO_FACTOR_CODE");
         assertThat(api.post(OWN, Map.of("password", PASSWORD), user.bearer()).outcome())
-                .isEqualTo("409 SECOND_FACTOR_ON");
+                .isEqualTo("409 TWO_FACTOR_ON");
         assertThat(api.get(OWN, user.bearer()).body()).isEqualTo("{\"on\":true}");
         assertThat(remove(user, code(key)).status()).isEqualTo(204);
         assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
 
-        var path = "/api/staff/" + other.id() + "/second-factor";
+        var path = "/api/staff/" + other.id() + "/two-factor";
         assertThat(api.delete(path, user.bearer()).outcome()).isEqualTo("403 FORBIDDEN");
         assertThat(api.delete(path, bearer(api.administratorToken())).status()).isEqualTo(204);
         assertThat(api.delete(path, bearer(api.administratorToken())).outcome())
@@ -174,7 +174,7 @@ class SecondFactorIT {
         var administrator = bearer(api.administratorToken());
         var id = api.get("/api/users/me", administrator).text("id");
 
-        var answer = api.delete("/api/staff/" + id + "/second-factor", administrator);
+        var answer = api.delete("/api/staff/" + id + "/two-factor", administrator);
 
         assertThat(answer.outcome()).isEqualTo("403 FORBIDDEN");
     }
@@ -206,7 +206,7 @@ class SecondFactorIT {
         confirm(account, enrol(account));
         assertThat(strict.roleOf(user)).isEqualTo(Role.SUPPORT);
         assertThat(api.get("/api/staff?size=100", bearer(api.administratorToken())).body())
-                .contains("\"secondFactor\":true");
+                .contains("\"twoFactor\":true");
         strict.remove(user.id(), user.id());
         assertThat(api.isRevoked(account.accessToken())).isTrue();
     }
@@ -232,7 +232,7 @@ class SecondFactorIT {
         assertThat(device.logIn(api).outcome()).isEqualTo("204");
 
         api.delete(
-                "/api/staff/" + user.id() + "/second-factor", bearer(api.administratorToken()));
+                "/api/staff/" + user.id() + "/two-factor", bearer(api.administratorToken()));
 
         assertThat(device.logIn(api).outcome())
                 .as("the passkey may be on the lost phone")
@@ -240,7 +240,7 @@ class SecondFactorIT {
     }
 
     @Test
-    void an_emailed_link_does_not_bypass_the_second_factor() {
+    void an_emailed_link_does_not_bypass_two_factor_authentication() {
         var user = api.aUser();
         confirm(user, enrol(user));
 
@@ -261,9 +261,9 @@ class SecondFactorIT {
         }
     }
 
-    private SecondFactorService factorsOf(MockEnvironment shop, boolean requiredForStaff) {
-        var settings = new SecondFactorSettings(requiredForStaff);
-        return new SecondFactorService(
+    private TwoFactorService factorsOf(MockEnvironment shop, boolean requiredForStaff) {
+        var settings = new TwoFactorSettings(requiredForStaff);
+        return new TwoFactorService(
                 recovery,
                 securityChanges,
                 passkeys,

@@ -1,4 +1,4 @@
-package com.winemall.user.secondfactor;
+package com.winemall.user.twofactor;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.settings.CurrentSettings;
@@ -35,23 +35,23 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Users set up a second factor in two steps, so that a user whose app does not work is not
+/// Users set up two-factor authentication in two steps, so that a user whose app does not work is not
 /// locked out.
 @RestController
-class SecondFactorController {
+class TwoFactorController {
 
-    private static final String OWN = "/api/users/me/second-factor";
+    private static final String OWN = "/api/users/me/two-factor";
 
     private final Clock clock;
     private final CurrentSettings settings;
-    private final SecondFactorService factors;
+    private final TwoFactorService factors;
     private final UserRepository users;
     private final PasswordVerifier passwords;
 
-    SecondFactorController(
+    TwoFactorController(
             Clock clock,
             CurrentSettings settings,
-            SecondFactorService factors,
+            TwoFactorService factors,
             UserRepository users,
             PasswordVerifier passwords) {
         this.clock = clock;
@@ -81,13 +81,13 @@ class SecondFactorController {
             description =
                     """
                     Requires the password. Returns the TOTP secret for an authenticator app.
-                    Complete the setup with `POST /api/users/me/second-factor/confirmation`.
+                    Complete the setup with `POST /api/users/me/two-factor/confirmation`.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
         "401 BAD_CREDENTIALS",
         "403 EMAIL_NOT_CONFIRMED",
-        "409 SECOND_FACTOR_ON",
+        "409 TWO_FACTOR_ON",
         "429 LOGIN_LOCKED"
     })
     @PostMapping(OWN)
@@ -107,7 +107,7 @@ class SecondFactorController {
                     passkeys. Returns single-use `recoveryCodes`.
                     """)
     @RolesAllowed("CUSTOMER")
-    @ProblemCodes({"401 WRONG_SECOND_FACTOR", "409 SECOND_FACTOR_ON", "429 LOGIN_LOCKED"})
+    @ProblemCodes({"401 WRONG_TWO_FACTOR_CODE", "409 TWO_FACTOR_ON", "429 LOGIN_LOCKED"})
     @PostMapping(OWN + "/confirmation")
     RecoveryCodes confirm(
             Caller caller, @AuthenticationPrincipal Jwt token, @Valid @RequestBody Code body) {
@@ -116,7 +116,7 @@ class SecondFactorController {
         var codes =
                 factors.confirm(
                         user, body.code(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
-        SecurityLog.about(caller.id()).log("second factor set up");
+        SecurityLog.about(caller.id()).log("two-factor authentication set up");
         return new RecoveryCodes(codes);
     }
 
@@ -131,7 +131,7 @@ class SecondFactorController {
     @ProblemCodes({
         "401 BAD_CREDENTIALS",
         "401 CODE_REQUIRED",
-        "401 WRONG_SECOND_FACTOR",
+        "401 WRONG_TWO_FACTOR_CODE",
         "429 LOGIN_LOCKED"
     })
     @DeleteMapping(OWN)
@@ -150,32 +150,32 @@ class SecondFactorController {
             summary = "Reset a user's two-factor authentication",
             description =
                     """
-                    Removes the second factor and all passkeys of a staff member or customer, and
+                    Removes two-factor authentication and all passkeys of a staff member or customer, and
                     revokes their sessions. Returns 403 for your own ID. Requires a login within the
                     last five minutes (step-up authentication).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND"})
-    @DeleteMapping("/api/staff/{id}/second-factor")
+    @DeleteMapping("/api/staff/{id}/two-factor")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void reset(Caller caller, @PathVariable UUID id) {
         if (caller.id().value().equals(id)) {
             throw new ProblemException(
                     CommonProblem.FORBIDDEN,
-                    "Remove your own second factor with your password and a code, at " + OWN);
+                    "Remove your own two-factor authentication with your password and a code, at " + OWN);
         }
         StepUpRequiredException.check(clock.instant());
         if (!remove(new CustomerId(id), caller)) {
             throw new ProblemException(
                     CommonProblem.NOT_FOUND,
-                    "No user with the id " + id + " has a second factor");
+                    "No user with the id " + id + " has two-factor authentication");
         }
     }
 
     private boolean remove(CustomerId id, Caller by) {
         boolean removed = factors.remove(id, by.id());
         if (removed) {
-            SecurityLog.about(id).addKeyValue("removedBy", by.id()).log("second factor removed");
+            SecurityLog.about(id).addKeyValue("removedBy", by.id()).log("two-factor authentication removed");
         }
         return removed;
     }

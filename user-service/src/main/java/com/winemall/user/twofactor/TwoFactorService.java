@@ -1,4 +1,4 @@
-package com.winemall.user.secondfactor;
+package com.winemall.user.twofactor;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SecurityChange;
@@ -37,14 +37,14 @@ import org.springframework.security.crypto.keygen.KeyGenerators;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The second factors of users. Each code works only once, whether it is a recovery code or comes
+/// The two-factor authentication of users. Each code works only once, whether it is a recovery code or comes
 /// from the app.
 @Component
-public class SecondFactorService {
+public class TwoFactorService {
 
     /// Wrong codes are counted per user and not per client, because an attacker who gets this far
     /// already knows the password.
-    private static final String ANY_CLIENT = "second factor";
+    private static final String ANY_CLIENT = "two-factor authentication";
 
     private static final int RECOVERY_CODES = 10;
     private static final int RECOVERY_CODE_LENGTH = 10;
@@ -64,7 +64,7 @@ public class SecondFactorService {
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
-    SecondFactorService(
+    TwoFactorService(
             AccountRecovery recovery,
             SecurityChangePublisher securityChanges,
             PasskeyRepository passkeys,
@@ -73,7 +73,7 @@ public class SecondFactorService {
             ServiceSecret secret,
             UserRepository users,
             SessionRepository sessions,
-            SecondFactorSettings settings,
+            TwoFactorSettings settings,
             Environment environment,
             TransactionOperations transaction,
             Clock clock) {
@@ -83,7 +83,7 @@ public class SecondFactorService {
         this.jdbc = jdbc;
         this.attempts = attempts;
         this.secret = secret;
-        this.cipher = new KeyCipher(secret.keyFor(Purpose.SECOND_FACTORS));
+        this.cipher = new KeyCipher(secret.keyFor(Purpose.TWO_FACTOR));
         this.users = users;
         this.sessions = sessions;
         this.isRequiredForStaff = settings.requiredForStaff() || isRealShop(environment);
@@ -98,8 +98,8 @@ public class SecondFactorService {
     }
 
     /// @param code the two-factor code, or null if none was sent
-    /// @return false if the user has no second factor
-    /// @throws ProblemException `CODE_REQUIRED`, `WRONG_SECOND_FACTOR` or `LOGIN_LOCKED`
+    /// @return false if the user has no two-factor authentication
+    /// @throws ProblemException `CODE_REQUIRED`, `WRONG_TWO_FACTOR_CODE` or `LOGIN_LOCKED`
     public boolean verify(User user, @Nullable Secret code) {
         var factor = find(user.id()).filter(Factor::confirmed);
         if (factor.isEmpty()) {
@@ -114,7 +114,7 @@ public class SecondFactorService {
         return true;
     }
 
-    /// Returns the role for the user's access token. If staff must have a second factor, they get
+    /// Returns the role for the user's access token. If staff must have two-factor authentication, they get
     /// only the customer's role until they have set one up.
     public Role roleOf(User user) {
         return isRequiredFor(user) && !isOn(user.id()) ? Role.CUSTOMER : user.role();
@@ -128,24 +128,24 @@ public class SecondFactorService {
         return find(id).filter(Factor::confirmed).isPresent();
     }
 
-    /// Creates a second factor, which takes effect only after [#confirm].
+    /// Creates a two-factor secret, which takes effect only after [#confirm].
     ///
     /// @return the secret for the user's app
-    /// @throws ProblemException `SECOND_FACTOR_ON` or `EMAIL_NOT_CONFIRMED`
+    /// @throws ProblemException `TWO_FACTOR_ON` or `EMAIL_NOT_CONFIRMED`
     byte[] enrol(User user) {
         // A stranger may have signed up with this address. Its owner gets the account back by
-        // resetting the password, which the stranger's second factor would prevent.
+        // resetting the password, which the stranger's two-factor authentication would prevent.
         if (!user.emailConfirmed()) {
             throw new ProblemException(
                     CommonProblem.EMAIL_NOT_CONFIRMED,
-                    "Confirm your email address with the link that we sent you, then set up the second factor");
+                    "Confirm your email address with the link that we sent you, then set up two-factor authentication");
         }
         var id = user.id();
         var bytes = KeyGenerators.secureRandom(Totp.SECRET_BYTES).generateKey();
         int stored =
                 jdbc.sql(
                                 """
-                                insert into second_factor as factor (customer_id, secret)
+                                insert into two_factor as factor (customer_id, secret)
                                 values (:customer, :secret)
                                 on conflict (customer_id) do update
                                 set secret = excluded.secret
@@ -156,22 +156,22 @@ public class SecondFactorService {
                         .update();
         if (stored == 0) {
             throw new ProblemException(
-                    UserProblem.SECOND_FACTOR_ON, "Remove it first to set up another one");
+                    UserProblem.TWO_FACTOR_ON, "Remove it first to set up another one");
         }
         return bytes;
     }
 
-    /// Puts the second factor in force, and ends the other logins and the passkeys, for which no
+    /// Enables two-factor authentication, and ends the other logins and the passkeys, for which no
     /// code was shown.
     ///
     /// @param loginId the caller's session ID
     /// @return the recovery codes
-    /// @throws ProblemException `WRONG_SECOND_FACTOR`, `LOGIN_LOCKED` or `SECOND_FACTOR_ON`
+    /// @throws ProblemException `WRONG_TWO_FACTOR_CODE`, `LOGIN_LOCKED` or `TWO_FACTOR_ON`
     List<String> confirm(User user, Secret code, @Nullable String loginId) {
-        var factor = find(user.id()).orElseThrow(SecondFactorService::wrongCode);
+        var factor = find(user.id()).orElseThrow(TwoFactorService::wrongCode);
         if (factor.confirmed()) {
             throw new ProblemException(
-                    UserProblem.SECOND_FACTOR_ON, "The second factor is already confirmed");
+                    UserProblem.TWO_FACTOR_ON, "Two-factor authentication is already confirmed");
         }
         use(user, factor, code);
         var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();
@@ -189,7 +189,7 @@ public class SecondFactorService {
     private void turnOn(User user, List<String> codes) {
         jdbc.sql(
                         """
-                        update second_factor
+                        update two_factor
                         set confirmed = true, recovery_codes = :codes
                         where customer_id = :customer
                         """)
@@ -198,7 +198,7 @@ public class SecondFactorService {
                 .update();
     }
 
-    /// Removes a second factor. All logins and passkeys end if their role depends on it, and also
+    /// Removes two-factor authentication. All logins and passkeys end if their role depends on it, and also
     /// if an administrator removes it, because the lost phone may be logged in.
     ///
     /// @return whether there was one
@@ -214,7 +214,7 @@ public class SecondFactorService {
             }
             if (!removedBy.equals(id)) {
                 securityChanges.reportAbout(
-                        user, SecurityChange.SECOND_FACTOR_RESET, removedBy, List.of());
+                        user, SecurityChange.TWO_FACTOR_RESET, removedBy, List.of());
                 recovery.recover(user);
             }
             return true;
@@ -222,7 +222,7 @@ public class SecondFactorService {
     }
 
     private boolean delete(CustomerId id) {
-        return jdbc.sql("delete from second_factor where customer_id = :customer")
+        return jdbc.sql("delete from two_factor where customer_id = :customer")
                         .param("customer", id.value())
                         .update()
                 == 1;
@@ -241,7 +241,7 @@ public class SecondFactorService {
                     return used;
                 });
         if (!isRight) {
-            SecurityLog.about(user.id()).log("wrong code of second factor");
+            SecurityLog.about(user.id()).log("wrong two-factor code");
             attempts.failed(user.email(), ANY_CLIENT);
             throw wrongCode();
         }
@@ -252,7 +252,7 @@ public class SecondFactorService {
         return step.isPresent()
                 && jdbc.sql(
                                         """
-                                        update second_factor
+                                        update two_factor
                                         set last_step = :step
                                         where customer_id = :customer and last_step < :step
                                         """)
@@ -265,7 +265,7 @@ public class SecondFactorService {
     private boolean useRecoveryCode(User user, String code) {
         return jdbc.sql(
                                 """
-                                update second_factor
+                                update two_factor
                                 set recovery_codes = array_remove(recovery_codes, :code)
                                 where customer_id = :customer and :code = any(recovery_codes)
                                 """)
@@ -276,7 +276,7 @@ public class SecondFactorService {
     }
 
     private Optional<Factor> find(CustomerId id) {
-        return jdbc.sql("select secret, confirmed from second_factor where customer_id = :customer")
+        return jdbc.sql("select secret, confirmed from two_factor where customer_id = :customer")
                 .param("customer", id.value())
                 .query((row, _) ->
                         new Factor(
@@ -297,15 +297,15 @@ public class SecondFactorService {
 
     private static ProblemException wrongCode() {
         return new ProblemException(
-                UserProblem.WRONG_SECOND_FACTOR,
+                UserProblem.WRONG_TWO_FACTOR_CODE,
                 "Wait for the next code of your app, and try that");
     }
 
     @SuppressWarnings("ArrayRecordComponent")
     private record Factor(byte[] secret, boolean confirmed) {}
 
-    /// @param requiredForStaff whether staff need a second factor in a shop for demos, too. In a
+    /// @param requiredForStaff whether staff need two-factor authentication in a shop for demos, too. In a
     ///   real shop they always do
-    @ConfigurationProperties("winemall.second-factor")
-    record SecondFactorSettings(@DefaultValue("false") boolean requiredForStaff) {}
+    @ConfigurationProperties("winemall.two-factor")
+    record TwoFactorSettings(@DefaultValue("false") boolean requiredForStaff) {}
 }

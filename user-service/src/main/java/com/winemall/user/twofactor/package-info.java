@@ -1,8 +1,8 @@
-/// A second factor beside the password: codes of an app on the user's phone.
+/// Two-factor authentication: codes of an app on the user's phone.
 @ApplicationModule(
         allowedDependencies = {"users", "passkey", "password", "secret", "session", "staff"})
 @NullMarked
-package com.winemall.user.secondfactor;
+package com.winemall.user.twofactor;
 
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;
