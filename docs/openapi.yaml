@@ -6755,7 +6755,7 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/Lift"
+              $ref: "#/components/schemas/SuppressionLift"
         required: true
       responses:
         "200":
@@ -16765,7 +16765,7 @@ components:
       type: object
       description: An operator action on a dead letter.
       properties:
-        action:
+        kind:
           type: string
           description: The action type.
           enum:
@@ -16785,7 +16785,7 @@ components:
           type: string
           description: Why the operator discarded the message.
       required:
-      - action
+      - kind
       - at
       - by
     Address:
@@ -22354,7 +22354,7 @@ components:
         terms:
           $ref: "#/components/schemas/LegalText"
           description: The terms of sale; absent if never published.
-    Lift:
+    SuppressionLift:
       type: object
       description: A request to lift a suppression.
       properties:
@@ -28583,7 +28583,7 @@ components:
           type: array
           description: The lines that could not be reserved.
           items:
-            $ref: "#/components/schemas/Shortage"
+            $ref: "#/components/schemas/SagaShortage"
         since:
           type: string
           format: date-time
@@ -29422,7 +29422,7 @@ components:
       required:
       - en
       - ko
-    Shortage:
+    SagaShortage:
       type: object
       description: An order line that could not be reserved.
       properties:

@@ -1125,7 +1125,7 @@ export interface components {
             reason: string;
         };
         Action: {
-            action: "REDRIVE" | "DISCARD";
+            kind: "REDRIVE" | "DISCARD";
             at: string;
             by: string;
             error?: string;
@@ -2385,7 +2385,7 @@ export interface components {
             privacy?: components["schemas"]["LegalText"];
             terms?: components["schemas"]["LegalText"];
         };
-        Lift: {
+        SuppressionLift: {
             reason: string;
         };
         LimitsForm: {
@@ -3760,7 +3760,7 @@ export interface components {
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
             reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
-            shortages?: components["schemas"]["Shortage"][];
+            shortages?: components["schemas"]["SagaShortage"][];
             since: string;
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
             stuckReason?: string;
@@ -3953,7 +3953,7 @@ export interface components {
             fr?: string;
             ko: string;
         };
-        Shortage: {
+        SagaShortage: {
             available: number;
             name?: string;
             nameFr?: string;
@@ -7129,7 +7129,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["Lift"];
+                "application/json": components["schemas"]["SuppressionLift"];
             };
         };
         responses: {

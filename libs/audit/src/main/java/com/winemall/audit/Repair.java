@@ -1,7 +1,6 @@
 package com.winemall.audit;
 
 import com.winemall.contracts.LocalizedText;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -34,21 +33,20 @@ public interface Repair {
     ///   preview, so they must not contain the current time
     /// @param action the action, which runs outside any transaction and must be idempotent because
     ///   it may be retried
-    record Plan(String name, LocalizedText title, List<Step> steps, Runnable action) {}
+    record Plan(String name, LocalizedText title, List<RepairStep> steps, Runnable action) {}
 
     /// One step of a repair.
     ///
     /// @param text the step description
     /// @param amount the amount involved, in minor units of the shop's currency
-    @Schema(name = "RepairStep")
-    record Step(LocalizedText text, @Nullable Long amount) {
+    record RepairStep(LocalizedText text, @Nullable Long amount) {
 
-        public static Step of(LocalizedText text) {
-            return new Step(text, null);
+        public static RepairStep of(LocalizedText text) {
+            return new RepairStep(text, null);
         }
 
-        public Step withAmount(long minorUnits) {
-            return new Step(text, minorUnits);
+        public RepairStep withAmount(long minorUnits) {
+            return new RepairStep(text, minorUnits);
         }
     }
 }

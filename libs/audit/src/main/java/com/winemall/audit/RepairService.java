@@ -68,7 +68,7 @@ public class RepairService {
 
     /// @param version the plan version, which changes with the steps
     public record Preview(
-            String name, LocalizedText title, List<Repair.Step> steps, String version) {
+            String name, LocalizedText title, List<Repair.RepairStep> steps, String version) {
 
         static Preview of(Repair.Plan plan) {
             return new Preview(plan.name(), plan.title(), plan.steps(), versionOf(plan));

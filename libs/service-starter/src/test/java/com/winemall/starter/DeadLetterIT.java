@@ -222,7 +222,7 @@ class DeadLetterIT {
                 .hasSize(1);
         var actions = mended.json().get("actions");
         assertThat(actions).hasSize(2);
-        assertThat(actions).extracting(it -> it.get("action").asString()).containsOnly("REDRIVE");
+        assertThat(actions).extracting(it -> it.get("kind").asString()).containsOnly("REDRIVE");
         assertThat(actions)
                 .extracting(it -> it.get("by").asString())
                 .containsOnly("Tester (" + ANNA + ")");
@@ -275,7 +275,7 @@ class DeadLetterIT {
         assertThat(discarded.status()).isEqualTo(200);
         assertThat(discarded.json().get("status").asString()).isEqualTo("DISCARDED");
         var action = discarded.json().get("actions").get(0);
-        assertThat(action.get("action").asString()).isEqualTo("DISCARD");
+        assertThat(action.get("kind").asString()).isEqualTo("DISCARD");
         assertThat(action.get("by").asString()).isEqualTo("Tester (" + ANNA + ")");
         assertThat(action.get("reason").asString()).isEqualTo("a barista's");
         assertThat(action.has("at")).isTrue();

@@ -56,7 +56,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
     @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
     private Announcement() {}
 
-    Announcement(AnnouncementId id, Draft draft, String staff) {
+    Announcement(AnnouncementId id, AnnouncementDraft draft, String staff) {
         this.id = id.value();
         this.draft = JSON.writeValueAsString(draft);
         this.changedBy = staff;
@@ -71,8 +71,8 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
         return new AnnouncementId(id);
     }
 
-    Draft draft() {
-        return JSON.readValue(draft, Draft.class);
+    AnnouncementDraft draft() {
+        return JSON.readValue(draft, AnnouncementDraft.class);
     }
 
     Status status() {
@@ -108,7 +108,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
     }
 
     /// Makes an announcement that has not begun a draft with this text.
-    void redraft(Draft next, String staff) {
+    void redraft(AnnouncementDraft next, String staff) {
         draft = JSON.writeValueAsString(next);
         status = Status.DRAFT;
         sendAt = null;

@@ -28,7 +28,7 @@ class AnnouncementContentFactory {
     ///
     /// @return empty if the sale is over, sold out or deleted, or if no wine is left
     /// @throws ProblemException if a service does not answer
-    Optional<NoticeMail.Announcement> of(Draft draft) {
+    Optional<NoticeMail.Announcement> of(AnnouncementDraft draft) {
         if (draft.saleId() != null) {
             return lookups.sale(new SaleId(draft.saleId()))
                     .filter(sale -> !sale.over() && !sale.soldOut())
@@ -47,7 +47,7 @@ class AnnouncementContentFactory {
     /// Like [#of], for a request of staff.
     ///
     /// @throws ProblemException `NOTHING_TO_ANNOUNCE`
-    NoticeMail.Announcement require(Draft draft) {
+    NoticeMail.Announcement require(AnnouncementDraft draft) {
         return of(draft)
                 .orElseThrow(() ->
                         new ProblemException(
@@ -69,7 +69,7 @@ class AnnouncementContentFactory {
     }
 
     private static NoticeMail.Announcement content(
-            Draft draft, List<NoticeMail.ShownWine> wines, @Nullable SaleLookup sale) {
+            AnnouncementDraft draft, List<NoticeMail.ShownWine> wines, @Nullable SaleLookup sale) {
         return new NoticeMail.Announcement(
                 draft.subjectText(),
                 draft.messageText(),

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param changedBy the staff member who last saved, scheduled or stopped the announcement
 record AnnouncementView(
         AnnouncementId id,
-        @JsonUnwrapped Draft draft,
+        @JsonUnwrapped AnnouncementDraft draft,
         Announcement.Status status,
         @Nullable Instant sendAt,
         Announcement.@Nullable StopReason stopReason,

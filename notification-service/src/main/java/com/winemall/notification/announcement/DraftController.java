@@ -132,7 +132,7 @@ class DraftController {
             responseCode = "201",
             content = @Content(schema = @Schema(implementation = AnnouncementView.class)))
     ResponseEntity<?> create(
-            Caller caller, HttpServletRequest request, @Valid @RequestBody Draft body) {
+            Caller caller, HttpServletRequest request, @Valid @RequestBody AnnouncementDraft body) {
         requireValid(body);
         return idempotency.once(
                 caller,
@@ -155,7 +155,7 @@ class DraftController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 ANNOUNCEMENT_NOT_DRAFT", "409 NOTHING_TO_ANNOUNCE"})
     @PutMapping("/{id}")
-    AnnouncementView replace(@PathVariable UUID id, Caller caller, @Valid @RequestBody Draft body) {
+    AnnouncementView replace(@PathVariable UUID id, Caller caller, @Valid @RequestBody AnnouncementDraft body) {
         requireValid(body);
         return transaction.execute(_ -> {
             var locked = lockDraft(id);
@@ -246,7 +246,7 @@ class DraftController {
                                 content)));
     }
 
-    private void requireValid(Draft draft) {
+    private void requireValid(AnnouncementDraft draft) {
         draft.requireComplete();
         contents.require(draft);
     }

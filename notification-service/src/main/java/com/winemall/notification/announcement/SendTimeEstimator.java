@@ -3,7 +3,6 @@ package com.winemall.notification.announcement;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.mail.MailQueryRepository;
 import com.winemall.notification.mail.MailSettings;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Objects;
@@ -34,13 +33,13 @@ class SendTimeEstimator {
         this.clock = clock;
     }
 
-    Estimate of(Announcement announcement, NoticeMail.Announcement content, Instant sendAt) {
+    AnnouncementEstimate of(Announcement announcement, NoticeMail.Announcement content, Instant sendAt) {
         var size = audience.size(announcement.draft().groupId());
         var duration = settings.timeToSend(size.recipients());
         var lastAt = later(sendAt, endOfEarlierMails(announcement.id(), sendAt)).plus(duration);
         var sale = content.sale();
         var opensAt = sale != null && sale.release() ? sale.opensAt() : null;
-        return new Estimate(
+        return new AnnouncementEstimate(
                 size.recipients(),
                 size.leftOut(),
                 settings.perSecond(),
@@ -82,8 +81,7 @@ class SendTimeEstimator {
     /// @param lastAt when the last email would be sent
     /// @param opensAt when the announced release opens; present only for a release
     /// @param late whether the last email would be sent after the release opens
-    @Schema(name = "AnnouncementEstimate")
-    record Estimate(
+    record AnnouncementEstimate(
             int recipients,
             int leftOut,
             double perSecond,

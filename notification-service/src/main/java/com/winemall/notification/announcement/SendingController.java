@@ -9,7 +9,6 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -76,7 +75,7 @@ class SendingController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @GetMapping("/estimate")
-    SendTimeEstimator.Estimate estimate(
+    SendTimeEstimator.AnnouncementEstimate estimate(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable Instant sendAt) {
         var announcement = found(id);
         return estimates.of(
@@ -102,7 +101,7 @@ class SendingController {
         "409 SELLER_INCOMPLETE"
     })
     @PutMapping("/sending")
-    AnnouncementView send(@PathVariable UUID id, Caller caller, @Valid @RequestBody Sending body) {
+    AnnouncementView send(@PathVariable UUID id, Caller caller, @Valid @RequestBody AnnouncementSending body) {
         var at = beginning(body.sendAt());
         var seen = found(id);
         if (!seen.hasBegun()) {
@@ -149,7 +148,7 @@ class SendingController {
     }
 
     /// Advertising has to name its sender and how to reach the sender (Network Act, article 50(4)).
-    private void requireSendable(Draft draft, Instant at) {
+    private void requireSendable(AnnouncementDraft draft, Instant at) {
         var settings = shop.get();
         var missing = settings.merchant().missing(settings.law());
         if (!missing.isEmpty()) {
@@ -194,6 +193,5 @@ class SendingController {
     /// A request to send or schedule an announcement.
     ///
     /// @param sendAt the send time; omit to send immediately
-    @Schema(name = "AnnouncementSending")
-    record Sending(@Nullable Instant sendAt) implements StrictBody {}
+    record AnnouncementSending(@Nullable Instant sendAt) implements StrictBody {}
 }

@@ -8,7 +8,6 @@ import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -71,7 +70,7 @@ class SuppressionController {
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"404 NOT_FOUND", "409 ALREADY_LIFTED"})
     @PostMapping("/{id}/lift")
-    Suppression lift(@PathVariable UUID id, Caller caller, @Valid @RequestBody Reason body) {
+    Suppression lift(@PathVariable UUID id, Caller caller, @Valid @RequestBody SuppressionLift body) {
         boolean lifted = suppressions.lift(id, caller.nameAndId(), body.reason());
         var suppression =
                 suppressions
@@ -91,6 +90,5 @@ class SuppressionController {
     /// A request to lift a suppression.
     ///
     /// @param reason why the suppression is lifted
-    @Schema(name = "Lift")
-    record Reason(@NotBlank @Size(max = 500) String reason) {}
+    record SuppressionLift(@NotBlank @Size(max = 500) String reason) {}
 }

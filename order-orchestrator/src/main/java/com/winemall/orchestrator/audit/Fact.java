@@ -1,6 +1,5 @@
 package com.winemall.orchestrator.audit;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.orchestrator.saga.SagaState;
 import java.time.Instant;
 import java.util.Set;
@@ -18,11 +17,11 @@ sealed interface Fact {
     /// @param units the total units on all lines; 0 until stock is reserved
     /// @param usesCoupon whether a coupon lowers its price
     record OrderFact(
-            @JsonProperty("id") UUID orderId,
+            UUID orderId,
             String status,
             @Nullable String reason,
             int units,
-            @JsonProperty("updatedAt") Instant since,
+            Instant since,
             boolean usesCoupon)
             implements Fact {
 

@@ -31,7 +31,7 @@ class OutcomeMailRepair implements Repair {
                                 "PUBLISH_OUTCOME",
                                 ResyncRepair.text("PUBLISH_OUTCOME.title"),
                                 List.of(
-                                        new Step(
+                                        new RepairStep(
                                                 ResyncRepair.text(
                                                         "PUBLISH_OUTCOME."
                                                                 + outcome.getClass()

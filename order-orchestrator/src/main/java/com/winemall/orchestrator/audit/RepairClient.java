@@ -98,7 +98,7 @@ class RepairClient {
             String service,
             String name,
             LocalizedText title,
-            List<Repair.Step> steps,
+            List<Repair.RepairStep> steps,
             String version) {
 
         static OfferedRepair of(String service, RepairService.Preview preview) {

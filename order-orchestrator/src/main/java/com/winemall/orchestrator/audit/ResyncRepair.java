@@ -80,7 +80,7 @@ class ResyncRepair implements Repair {
                     new Plan(
                             kind + "_FOR_ALL",
                             text("all.title"),
-                            List.of(new Step(text(kind + ".all", all.size()), null)),
+                            List.of(new RepairStep(text(kind + ".all", all.size()), null)),
                             () -> all.forEach(it -> resync(kind, it, request))));
         }
         return List.copyOf(plans);
@@ -123,18 +123,18 @@ class ResyncRepair implements Repair {
                 .orElseThrow();
     }
 
-    private static List<Step> steps(Kind kind, Difference difference) {
+    private static List<RepairStep> steps(Kind kind, Difference difference) {
         return switch (kind) {
             case WRITE_MISSING_MAILS, CORRECT_GRADE, CORRECT_SHIPMENT ->
                     difference.missingKinds().stream()
-                            .map(it -> new Step(text(kind + "." + it), null))
+                            .map(it -> new RepairStep(text(kind + "." + it), null))
                             .toList();
             case PUBLISH_USER,
                     PUBLISH_DELETION,
                     DELETE_ACCOUNT_AGAIN,
                     SEND_OFFERS,
                     CORRECT_PACK_SIZE ->
-                    List.of(new Step(text(kind + ".step", difference.missing().size()), null));
+                    List.of(new RepairStep(text(kind + ".step", difference.missing().size()), null));
         };
     }
 

@@ -100,7 +100,7 @@ class OrderRepair implements Repair {
             if (!stock.missing().isEmpty() || (!stock.givenUp().isEmpty() && !isRefundPlausible)) {
                 return Optional.empty();
             }
-            List<Step> steps = new ArrayList<>();
+            List<RepairStep> steps = new ArrayList<>();
             displaced.forEach(it ->
                     steps.add(
                             RepairTexts.displaced(it)
@@ -136,8 +136,8 @@ class OrderRepair implements Repair {
             return stock;
         }
 
-        private List<Step> stepsToKeep(KnownOrder order, RestoreStock.Outcome stock) {
-            List<Step> steps = new ArrayList<>();
+        private List<RepairStep> stepsToKeep(KnownOrder order, RestoreStock.Outcome stock) {
+            List<RepairStep> steps = new ArrayList<>();
             if (!stock.sold().isEmpty()) {
                 steps.add(RepairTexts.sold(order, stock.sold()));
             }
@@ -208,7 +208,7 @@ class OrderRepair implements Repair {
                                 List.of(money, RepairTexts.CUSTOMER_UNKNOWN),
                                 () -> participants.endOrder(id, null, List.of(), message));
             }
-            List<Step> steps = new ArrayList<>();
+            List<RepairStep> steps = new ArrayList<>();
             if (order == null || order.reason() == null) {
                 steps.add(order == null ? RepairTexts.RECREATED : RepairTexts.CANCELLED);
             }
@@ -263,7 +263,7 @@ class OrderRepair implements Repair {
         }
     }
 
-    private static Optional<Plan> planToEnd(List<Step> steps, Runnable action) {
+    private static Optional<Plan> planToEnd(List<RepairStep> steps, Runnable action) {
         return Optional.of(new Plan("END_ORDER", RepairTexts.END, steps, action));
     }
 

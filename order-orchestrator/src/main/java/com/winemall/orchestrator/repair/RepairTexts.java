@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.repair;
 
-import com.winemall.audit.Repair.Step;
+import com.winemall.audit.Repair.RepairStep;
 import com.winemall.audit.order.KnownOrder;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
@@ -22,17 +22,17 @@ final class RepairTexts {
     static final LocalizedText KEEP_INSTEAD_OF_LATER = TEXTS.inAllLanguages("keepInsteadOfLater");
     static final LocalizedText END = TEXTS.inAllLanguages("end");
 
-    static final Step PAYMENT_ACCEPTED = Step.of(TEXTS.inAllLanguages("paymentAccepted"));
-    static final Step REFUND_RECORDED = Step.of(TEXTS.inAllLanguages("refundRecorded"));
-    static final Step REFUND_KEEPS_BOTTLES = Step.of(TEXTS.inAllLanguages("refundKeepsBottles"));
-    static final Step COUPON_USED = Step.of(TEXTS.inAllLanguages("couponUsed"));
-    static final Step SAGA_PAID = Step.of(TEXTS.inAllLanguages("sagaPaid"));
-    static final Step CANCELLED = Step.of(TEXTS.inAllLanguages("cancelled"));
-    static final Step RECREATED = Step.of(TEXTS.inAllLanguages("recreated"));
-    static final Step COMPENSATED = Step.of(TEXTS.inAllLanguages("compensated"));
-    static final Step MONEY_RETURNED = Step.of(TEXTS.inAllLanguages("moneyReturned"));
-    static final Step NO_MONEY = Step.of(TEXTS.inAllLanguages("noMoney"));
-    static final Step CUSTOMER_UNKNOWN = Step.of(TEXTS.inAllLanguages("customerUnknown"));
+    static final RepairStep PAYMENT_ACCEPTED = RepairStep.of(TEXTS.inAllLanguages("paymentAccepted"));
+    static final RepairStep REFUND_RECORDED = RepairStep.of(TEXTS.inAllLanguages("refundRecorded"));
+    static final RepairStep REFUND_KEEPS_BOTTLES = RepairStep.of(TEXTS.inAllLanguages("refundKeepsBottles"));
+    static final RepairStep COUPON_USED = RepairStep.of(TEXTS.inAllLanguages("couponUsed"));
+    static final RepairStep SAGA_PAID = RepairStep.of(TEXTS.inAllLanguages("sagaPaid"));
+    static final RepairStep CANCELLED = RepairStep.of(TEXTS.inAllLanguages("cancelled"));
+    static final RepairStep RECREATED = RepairStep.of(TEXTS.inAllLanguages("recreated"));
+    static final RepairStep COMPENSATED = RepairStep.of(TEXTS.inAllLanguages("compensated"));
+    static final RepairStep MONEY_RETURNED = RepairStep.of(TEXTS.inAllLanguages("moneyReturned"));
+    static final RepairStep NO_MONEY = RepairStep.of(TEXTS.inAllLanguages("noMoney"));
+    static final RepairStep CUSTOMER_UNKNOWN = RepairStep.of(TEXTS.inAllLanguages("customerUnknown"));
 
     private RepairTexts() {}
 
@@ -44,24 +44,24 @@ final class RepairTexts {
         return APOLOGIES.forUnknownReader(shop, "apologyToLaterBuyer");
     }
 
-    static Step sold(KnownOrder order, List<OrderLine> units) {
+    static RepairStep sold(KnownOrder order, List<OrderLine> units) {
         return ofUnits(order, units, "sold");
     }
 
-    static Step takenBack(KnownOrder order, List<OrderLine> units) {
+    static RepairStep takenBack(KnownOrder order, List<OrderLine> units) {
         return ofUnits(order, units, "takenBack");
     }
 
-    static Step refunded(KnownOrder order, List<OrderLine> units) {
+    static RepairStep refunded(KnownOrder order, List<OrderLine> units) {
         return ofUnits(order, units, "refunded");
     }
 
-    static Step displaced(OrderId later) {
-        return Step.of(TEXTS.inAllLanguages("displaced", later.number()));
+    static RepairStep displaced(OrderId later) {
+        return RepairStep.of(TEXTS.inAllLanguages("displaced", later.number()));
     }
 
-    private static Step ofUnits(KnownOrder order, List<OrderLine> units, String key) {
-        return Step.of(
+    private static RepairStep ofUnits(KnownOrder order, List<OrderLine> units, String key) {
+        return RepairStep.of(
                 TEXTS.inAllLanguages(
                         key, Languages.text(language -> list(order, units, language))));
     }

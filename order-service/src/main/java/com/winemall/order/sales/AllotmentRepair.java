@@ -30,7 +30,7 @@ class AllotmentRepair implements Repair {
     }
 
     private Plan plan(SaleId sale) {
-        var step = Step.of(TEXTS.inAllLanguages("step"));
+        var step = RepairStep.of(TEXTS.inAllLanguages("step"));
         return new Plan(
                 "REPEAT_ALLOTMENT",
                 TEXTS.inAllLanguages("title"),

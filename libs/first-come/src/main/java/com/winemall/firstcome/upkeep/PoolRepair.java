@@ -61,19 +61,19 @@ public class PoolRepair implements Repair {
     private Plan plan(PoolRow pool) {
         var lost = Admission.byReference(lostAdmissions.find(pool));
         long admitted = lost.stream().filter(it -> it.getFirst().number() != null).count();
-        List<Step> steps = new ArrayList<>();
+        List<RepairStep> steps = new ArrayList<>();
         if (admitted > 0) {
             steps.add(
                     owner.admitsAgainAfterLoss()
-                            ? Step.of(TEXTS.inAllLanguages("admittedAgain", admitted))
-                            : Step.of(TEXTS.inAllLanguages("winnersTold", admitted)));
+                            ? RepairStep.of(TEXTS.inAllLanguages("admittedAgain", admitted))
+                            : RepairStep.of(TEXTS.inAllLanguages("winnersTold", admitted)));
         }
         long waiting = lost.size() - admitted;
         if (waiting > 0) {
-            steps.add(Step.of(TEXTS.inAllLanguages("waitlistRestored", waiting)));
+            steps.add(RepairStep.of(TEXTS.inAllLanguages("waitlistRestored", waiting)));
         }
-        steps.add(Step.of(TEXTS.inAllLanguages("countsCopied")));
-        steps.add(Step.of(TEXTS.inAllLanguages("reopened")));
+        steps.add(RepairStep.of(TEXTS.inAllLanguages("countsCopied")));
+        steps.add(RepairStep.of(TEXTS.inAllLanguages("reopened")));
         return new Plan("REBUILD_POOL", TEXTS.inAllLanguages("title"), steps, () -> rebuild(pool));
     }
 

@@ -18,7 +18,6 @@ import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Saga.Pending;
 import com.winemall.orchestrator.saga.SagaQueryRepository;
 import com.winemall.orchestrator.saga.SagaState;
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,14 +47,14 @@ record SagaView(
         SagaState state,
         long version,
         int definitionVersion,
-        List<LineView> lines,
+        List<SagaLine> lines,
         @JsonIgnoreProperties("since") @Nullable Pending pendingCommand,
         Instant since,
         @Nullable Instant dueAt,
         @Nullable String stuckReason,
         @Nullable CancelReason reason,
         @Nullable PromoCodeProblem promoCodeProblem,
-        @Nullable List<ShortageView> shortages,
+        @Nullable List<SagaShortage> shortages,
         boolean paused,
         Instant createdAt,
         Instant updatedAt,
@@ -75,7 +74,7 @@ record SagaView(
                 saga.state(),
                 saga.version(),
                 saga.definitionVersion(),
-                LineView.of(saga).stream().map(line -> line.after(adjusted)).toList(),
+                SagaLine.of(saga).stream().map(line -> line.after(adjusted)).toList(),
                 pending,
                 pending == null ? entry.updatedAt() : pending.since(),
                 saga.dueAt(),
@@ -84,7 +83,7 @@ record SagaView(
                 cancellation == null ? null : cancellation.promoCodeProblem(),
                 cancellation == null
                         ? null
-                        : cancellation.shortages().stream().map(ShortageView::of).toList(),
+                        : cancellation.shortages().stream().map(SagaShortage::of).toList(),
                 saga.paused(),
                 entry.createdAt(),
                 entry.updatedAt(),
@@ -98,37 +97,36 @@ record SagaView(
     /// @param title the product title; absent until stock is reserved
     /// @param left the remaining quantity; absent unless part of the order was cancelled or
     ///   refunded
-    @Schema(name = "SagaLine")
-    record LineView(
+    record SagaLine(
             ProductId productId,
             int quantity,
             @JsonIgnore @Nullable LocalizedText title,
             @Nullable Integer left)
             implements Titled {
 
-        private LineView after(@Nullable OrderAdjusted adjusted) {
+        private SagaLine after(@Nullable OrderAdjusted adjusted) {
             return adjusted == null
                     ? this
                     : adjusted.left().stream()
                             .filter(it -> it.productId().equals(productId))
                             .findFirst()
-                            .map(it -> new LineView(productId, quantity, title, it.quantity()))
+                            .map(it -> new SagaLine(productId, quantity, title, it.quantity()))
                             .orElse(this);
         }
 
-        static List<LineView> of(Saga saga) {
+        static List<SagaLine> of(Saga saga) {
             var reservation = saga.reservation();
             return reservation == null
-                    ? saga.order().lines().stream().map(LineView::untitled).toList()
+                    ? saga.order().lines().stream().map(SagaLine::untitled).toList()
                     : reservation.lines().stream()
                             .map(line ->
-                                    new LineView(
+                                    new SagaLine(
                                             line.productId(), line.quantity(), line.title(), null))
                             .toList();
         }
 
-        private static LineView untitled(OrderLine line) {
-            return new LineView(line.productId(), line.quantity(), null, null);
+        private static SagaLine untitled(OrderLine line) {
+            return new SagaLine(line.productId(), line.quantity(), null, null);
         }
     }
 
@@ -138,16 +136,15 @@ record SagaView(
     /// @param title the product title; absent if the product does not exist
     /// @param requested the number of units ordered
     /// @param available the number of units available at the time
-    @Schema(name = "Shortage")
-    record ShortageView(
+    record SagaShortage(
             ProductId productId,
             @JsonIgnore @Nullable LocalizedText title,
             int requested,
             int available)
             implements Titled {
 
-        static ShortageView of(Shortage shortage) {
-            return new ShortageView(
+        static SagaShortage of(Shortage shortage) {
+            return new SagaShortage(
                     shortage.productId(),
                     shortage.title(),
                     shortage.requested(),

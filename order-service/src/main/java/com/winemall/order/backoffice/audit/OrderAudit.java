@@ -40,7 +40,7 @@ class OrderAudit {
         return new AuditFacts(
                 "orders",
                 """
-                select id, reason, updated_at,
+                select id as order_id, reason, updated_at as since,
                        case when is_reopened and status = 'NOTPAYED' then 'PAYING' else status end as status,
                        (select coalesce(sum((line ->> 'quantity')::integer), 0)
                         from jsonb_array_elements(lines) as line) as units,

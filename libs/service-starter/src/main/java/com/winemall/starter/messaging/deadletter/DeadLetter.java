@@ -1,6 +1,5 @@
 package com.winemall.starter.messaging.deadletter;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.starter.messaging.DeadRecord;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +30,7 @@ public record DeadLetter(UUID id, DeadRecord record, Status status, List<Action>
     /// @param reason why the operator discarded the message
     /// @param error why the redrive failed
     public record Action(
-            @JsonProperty("action") Kind kind,
+            Kind kind,
             String by,
             Instant at,
             @Nullable String reason,

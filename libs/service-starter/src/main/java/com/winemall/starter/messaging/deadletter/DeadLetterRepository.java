@@ -38,7 +38,7 @@ final class DeadLetterRepository implements RetentionPolicyProvider {
             id, topic, consumer, record_partition as partition, record_offset as "offset",
             record_sent_at as sent_at, message_key as key, headers, payload as value, error,
             attempts, given_up_at as at, status,
-            (select coalesce(json_agg(json_build_object('action', kind, 'by', actor, 'at', at,
+            (select coalesce(json_agg(json_build_object('kind', kind, 'by', actor, 'at', at,
                                                         'reason', reason, 'error', action.error)
                                       order by action.id), '[]')
              from dead_letter_action action

@@ -27,14 +27,13 @@ import org.jspecify.annotations.Nullable;
 /// @param saleId the ID of the release or allocation to announce
 /// @param productIds the IDs of the catalogue products to announce
 /// @param groupId the ID of the recipient customer group; absent for all customers
-@Schema(name = "AnnouncementDraft")
-record Draft(
-        @NotNull @Schema(implementation = Subject.class) @JsonInclude(content = NON_NULL)
+record AnnouncementDraft(
+        @NotNull @Schema(implementation = AnnouncementSubject.class) @JsonInclude(content = NON_NULL)
                 SortedMap<String, @Nullable String> subject,
-        @NotNull @Schema(implementation = Words.class) @JsonInclude(content = NON_NULL)
+        @NotNull @Schema(implementation = AnnouncementMessage.class) @JsonInclude(content = NON_NULL)
                 SortedMap<String, @Nullable String> message,
         @Nullable UUID saleId,
-        @Nullable @Size(max = Draft.WINES_MAX) List<@NotNull UUID> productIds,
+        @Nullable @Size(max = AnnouncementDraft.WINES_MAX) List<@NotNull UUID> productIds,
         @Nullable UUID groupId)
         implements StrictBody {
 
@@ -112,8 +111,7 @@ record Draft(
     ///
     /// @param ko the subject in Korean
     /// @param en the subject in English
-    @Schema(name = "AnnouncementSubject")
-    record Subject(
+    record AnnouncementSubject(
             @Nullable @Size(max = SUBJECT_MAX) String ko,
             @Nullable @Size(max = SUBJECT_MAX) String en) {}
 
@@ -121,8 +119,7 @@ record Draft(
     ///
     /// @param ko the message in Korean
     /// @param en the message in English
-    @Schema(name = "AnnouncementMessage")
-    record Words(
+    record AnnouncementMessage(
             @Nullable @Size(max = MESSAGE_MAX) String ko,
             @Nullable @Size(max = MESSAGE_MAX) String en) {}
 }
