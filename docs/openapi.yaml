@@ -712,7 +712,7 @@ paths:
       - 409 NOTHING_TO_ANNOUNCE
       x-roles:
       - ADMIN
-  /api/announcements/{id}/mail:
+  /api/announcements/{id}/email:
     get:
       description: |-
         Returns the rendered email as an HTML document.
@@ -720,7 +720,7 @@ paths:
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
-      operationId: announcementMail
+      operationId: announcementEmail
       parameters:
       - description: The announcement ID.
         in: path
@@ -786,7 +786,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/MailPreview"
+                $ref: "#/components/schemas/EmailPreview"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -6542,7 +6542,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageOfMailSummary"
+                $ref: "#/components/schemas/PageOfEmailSummary"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -6602,7 +6602,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/PageOfMailSummary"
+                $ref: "#/components/schemas/PageOfEmailSummary"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -6778,11 +6778,11 @@ paths:
   /api/notifications/{id}/resend:
     post:
       description: |-
-        Returns `WRONG_STATUS` unless the email is `SENT`, `FAILED`, `IN_DOUBT` or `SUPPRESSED`, and for a reminder past its deadline. Returns `MAIL_OUTDATED` if a later email supersedes it, as when a payment request is followed by a newer one or its order is paid or ends.
+        Returns `WRONG_STATUS` unless the email is `SENT`, `FAILED`, `IN_DOUBT` or `SUPPRESSED`, and for a reminder past its deadline. Returns `EMAIL_OUTDATED` if a later email supersedes it, as when a payment request is followed by a newer one or its order is paid or ends.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 404 `NOT_FOUND`; 409 `ADDRESS_SUPPRESSED`, `MAIL_OUTDATED`, `WRONG_STATUS`.
+        **Problem codes:** 404 `NOT_FOUND`; 409 `ADDRESS_SUPPRESSED`, `EMAIL_OUTDATED`, `WRONG_STATUS`.
       operationId: notificationResend
       parameters:
       - description: The email ID.
@@ -6797,7 +6797,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/MailSummary"
+                $ref: "#/components/schemas/EmailSummary"
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
@@ -6807,7 +6807,7 @@ paths:
       x-problem-codes:
       - 404 NOT_FOUND
       - 409 ADDRESS_SUPPRESSED
-      - 409 MAIL_OUTDATED
+      - 409 EMAIL_OUTDATED
       - 409 WRONG_STATUS
       x-roles:
       - SUPPORT
@@ -6834,7 +6834,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/MailText"
+                $ref: "#/components/schemas/EmailText"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -6888,19 +6888,19 @@ paths:
       - Opening
       x-roles:
       - ADMIN
-  /api/opening/mail:
+  /api/opening/email:
     get:
       description: |-
         `last` is the latest test email, in the format of `GET /api/notifications`.
 
         **Roles:** `ADMIN`.
-      operationId: openingLastMail
+      operationId: openingLastEmail
       responses:
         "200":
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/MailTest"
+                $ref: "#/components/schemas/EmailTest"
           description: OK
         default:
           $ref: "#/components/responses/Problem"
@@ -6911,22 +6911,22 @@ paths:
       - ADMIN
     post:
       description: |-
-        Check the result with `GET /api/opening/mail`.
+        Check the result with `GET /api/opening/email`.
 
         **Roles:** `ADMIN`.
-      operationId: openingSendMail
+      operationId: openingSendEmail
       requestBody:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/NewTestMail"
+              $ref: "#/components/schemas/NewTestEmail"
         required: true
       responses:
         "202":
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/MailTest"
+                $ref: "#/components/schemas/EmailTest"
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
@@ -13031,7 +13031,7 @@ paths:
   /api/ses/notifications:
     post:
       description: |-
-        Authenticated by an Amazon SNS signature instead of a token. The message must have been signed within the last two hours, for a topic in `winemall.mail.feedback.topics`. A permanent bounce or a complaint suppresses the address. A rejected message has no effect. SNS retries after a 503.
+        Authenticated by an Amazon SNS signature instead of a token. The message must have been signed within the last two hours, for a topic in `winemall.email.feedback.topics`. A permanent bounce or a complaint suppresses the address. A rejected message has no effect. SNS retries after a 503.
 
         **Roles:** none; no authentication is required.
 
@@ -20961,7 +20961,7 @@ components:
           - SALE
           - CAMPAIGN
           - USER
-          - MAIL
+          - EMAIL
           - ANNOUNCEMENT
           - REPLENISHMENT
           - SERVICE
@@ -22975,7 +22975,7 @@ components:
           description: "The receipt, as a compact JWS."
       required:
       - receipt
-    MailPreview:
+    EmailPreview:
       type: object
       description: A rendered email.
       properties:
@@ -22992,7 +22992,7 @@ components:
       - html
       - subject
       - text
-    MailSummary:
+    EmailSummary:
       type: object
       description: An email and its delivery status.
       properties:
@@ -23054,7 +23054,7 @@ components:
       - id
       - kind
       - status
-    MailTest:
+    EmailTest:
       type: object
       description: The email provider and the result of the last test email.
       properties:
@@ -23063,7 +23063,7 @@ components:
           description: "Whether a bounce or complaint was reported for the address,\
             \ which can happen after the provider accepts the email."
         last:
-          $ref: "#/components/schemas/MailSummary"
+          $ref: "#/components/schemas/EmailSummary"
           description: The last test email; absent if none was requested.
         provider:
           type: string
@@ -23076,7 +23076,7 @@ components:
       required:
       - bounced
       - provider
-    MailText:
+    EmailText:
       type: object
       description: The content of an email.
       properties:
@@ -24432,7 +24432,7 @@ components:
       - en
       - kind
       - ko
-    NewTestMail:
+    NewTestEmail:
       type: object
       description: A request to send a test email.
       properties:
@@ -25569,7 +25569,7 @@ components:
       required:
       - content
       - page
-    PageOfMailSummary:
+    PageOfEmailSummary:
       type: object
       description: One page of a paginated list.
       properties:
@@ -25577,7 +25577,7 @@ components:
           type: array
           description: The items on this page.
           items:
-            $ref: "#/components/schemas/MailSummary"
+            $ref: "#/components/schemas/EmailSummary"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.

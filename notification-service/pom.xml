@@ -9,7 +9,7 @@
 
   <artifactId>notification-service</artifactId>
   <name>notification-service</name>
-  <description>E-mail through Amazon SES or an SMTP server, and webhooks</description>
+  <description>Email through Amazon SES or an SMTP server, and webhooks</description>
 
   <dependencies>
     <dependency>
@@ -45,7 +45,7 @@
       <version>${jsoup.version}</version>
     </dependency>
     <dependency>
-      <!-- Has Spring's mail sender. -->
+      <!-- Has Spring's email sender. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-context-support</artifactId>
     </dependency>

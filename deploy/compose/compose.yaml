@@ -56,10 +56,10 @@ x-no-secrets: &no-secrets
   WINEMALL_LOGIN_PROVIDERS_KAKAO_ADMINKEY: ""
   WINEMALL_LOGIN_PROVIDERS_KAKAO_CLIENTSECRET: ""
   WINEMALL_LOGIN_PROVIDERS_NAVER_CLIENTSECRET: ""
-  WINEMALL_MAIL_SES_ACCESSKEY: ""
-  WINEMALL_MAIL_SES_SECRETKEY: ""
-  WINEMALL_MAIL_SMTP_PASSWORD: ""
-  WINEMALL_MAIL_UNSUBSCRIBE_SECRET: ""
+  WINEMALL_EMAIL_SES_ACCESSKEY: ""
+  WINEMALL_EMAIL_SES_SECRETKEY: ""
+  WINEMALL_EMAIL_SMTP_PASSWORD: ""
+  WINEMALL_EMAIL_UNSUBSCRIBE_SECRET: ""
   WINEMALL_NOTIFICATIONS_DATABASE_PASSWORD: ""
   WINEMALL_ORCHESTRATOR_DATABASE_PASSWORD: ""
   WINEMALL_ORDERS_DATABASE_PASSWORD: ""
@@ -168,7 +168,7 @@ services:
       start_interval: 1s
     networks: [mall]
 
-  # Simulates Amazon SES (and shows the mails), the supplier and the payment provider. It runs only if .env has the lines
+  # Simulates Amazon SES (and shows the emails), the supplier and the payment provider. It runs only if .env has the lines
   # of simulators.env.
   simulators:
     <<: *container
@@ -265,10 +265,10 @@ services:
       <<: [*defaults, *no-secrets]
       WINEMALL_POSTGRES_PASSWORD: ${WINEMALL_NOTIFICATIONS_DATABASE_PASSWORD:?see README.md}
       WINEMALL_KAFKA_PASSWORD:
-      WINEMALL_MAIL_SES_ACCESSKEY:
-      WINEMALL_MAIL_SES_SECRETKEY:
-      WINEMALL_MAIL_SMTP_PASSWORD:
-      WINEMALL_MAIL_UNSUBSCRIBE_SECRET:
+      WINEMALL_EMAIL_SES_ACCESSKEY:
+      WINEMALL_EMAIL_SES_SECRETKEY:
+      WINEMALL_EMAIL_SMTP_PASSWORD:
+      WINEMALL_EMAIL_UNSUBSCRIBE_SECRET:
 
   gateway:
     <<: *service

@@ -54,10 +54,10 @@ groups:
         annotations:
           summary: "Audit results are missing"
           runbook_url: docs/runbook.md#audit-not-running
-  - name: mail-feedback
+  - name: email-feedback
     rules:
-      - alert: MailComplaints
-        expr: sum(increase(winemall_mail_feedback_total{kind="COMPLAINT"}[1d])) > 0
+      - alert: EmailComplaints
+        expr: sum(increase(winemall_email_feedback_total{kind="COMPLAINT"}[1d])) > 0
         labels:
           severity: ticket
         annotations:
@@ -369,27 +369,27 @@ groups:
         annotations:
           summary: "The supplier is not responding"
           runbook_url: docs/runbook.md#supplier-orders-failing
-  - name: mails
+  - name: emails
     rules:
-      - alert: MailsOld
+      - alert: EmailsOld
         # Emails are sent within seconds, but 10,000 at once take twelve minutes at SES's 14 a second.
         # Announcements, invitations, invoices and release reminders are bulk email with lower priority.
-        expr: max by (kind) (winemall_mail_oldest_age_seconds{kind!~"ANNOUNCEMENT|ACCOUNT_INVITATION|INVOICE_ISSUED|RELEASE_REMINDER"}) > 600
+        expr: max by (kind) (winemall_email_oldest_age_seconds{kind!~"ANNOUNCEMENT|ACCOUNT_INVITATION|INVOICE_ISSUED|RELEASE_REMINDER"}) > 600
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "An email of kind {{ $labels.kind }} has been waiting for {{ $value | humanizeDuration }}"
           runbook_url: docs/runbook.md#emails-not-sent
-      - alert: MailsFailed
-        expr: sum by (kind) (increase(winemall_mail_failed_total[10m])) > 0
+      - alert: EmailsFailed
+        expr: sum by (kind) (increase(winemall_email_failed_total[10m])) > 0
         labels:
           severity: warning
         annotations:
           summary: "{{ $value | humanize }} emails of kind {{ $labels.kind }} failed in ten minutes"
           runbook_url: docs/runbook.md#emails-not-sent
-      - alert: MailsInDoubt
-        expr: max(winemall_mail_in_doubt) > 0
+      - alert: EmailsInDoubt
+        expr: max(winemall_email_in_doubt) > 0
         for: 5m
         labels:
           severity: ticket

@@ -108,9 +108,9 @@
             <OTEL_BSP_SCHEDULE_DELAY>500</OTEL_BSP_SCHEDULE_DELAY>
             <!-- BehindProxyIT puts its proxies there; the other tests call the gateway itself. -->
             <WINEMALL_SHOP_URL>https://shop.localhost:8443</WINEMALL_SHOP_URL>
-            <!-- Mails claimed by a killed sender are free again after seconds instead of a minute. -->
-            <WINEMALL_MAIL_LEASE>15s</WINEMALL_MAIL_LEASE>
-            <WINEMALL_MAIL_SENDTIMEOUT>5s</WINEMALL_MAIL_SENDTIMEOUT>
+            <!-- Emails claimed by a killed sender are free again after seconds instead of a minute. -->
+            <WINEMALL_EMAIL_LEASE>15s</WINEMALL_EMAIL_LEASE>
+            <WINEMALL_EMAIL_SENDTIMEOUT>5s</WINEMALL_EMAIL_SENDTIMEOUT>
             <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=${mall.compiler.level}</JDK_JAVA_OPTIONS>
           </environmentVariables>
         </configuration>

@@ -1,7 +1,7 @@
 # A trial has its own PostgreSQL, Kafka, Valkey and secrets, the simulators, and one instance of each
 # service. It needs no other value, and uninstalling it deletes its data.
 trial: false
-# Simulates payments, the age check, mail and the supplier in a shop that uses your servers.
+# Simulates payments, the age check, email and the supplier in a shop that uses your servers.
 simulators: false
 
 image:
@@ -115,7 +115,7 @@ pods:
   annotations: {}
   # With true, an instance stays Pending rather than make the zones uneven.
   requireZones: false
-  # These provide the files that settings name, such as the CA of a mail server.
+  # These provide the files that settings name, such as the CA of an email server.
   volumes: []
   volumeMounts: []
 

@@ -27,7 +27,7 @@ pods: {requireZones: true}
 services:
   notification-service:
     serviceAccountAnnotations:
-      eks.amazonaws.com/role-arn: arn:aws:iam::000000000000:role/winemall-mail
+      eks.amazonaws.com/role-arn: arn:aws:iam::000000000000:role/winemall-email
 
 settings:
   WINEMALL_SHOP_URL: https://shop.example.com
@@ -35,9 +35,9 @@ settings:
   WINEMALL_LIMITS_TRUSTEDPROXIES: 10.0.0.0/8
   WINEMALL_PAYMENTS_STRIPE_PUBLISHABLEKEY: pk_test_example
   WINEMALL_REPLENISHMENT_SUPPLIER_URL: https://supplier.example.com
-  WINEMALL_MAIL_FROM: shop@example.com
-  WINEMALL_MAIL_SES_REGION: ap-northeast-2
-  WINEMALL_MAIL_FEEDBACK_TOPICS: arn:aws:sns:ap-northeast-2:000000000000:mails
+  WINEMALL_EMAIL_FROM: shop@example.com
+  WINEMALL_EMAIL_SES_REGION: ap-northeast-2
+  WINEMALL_EMAIL_FEEDBACK_TOPICS: arn:aws:sns:ap-northeast-2:000000000000:emails
   WINEMALL_DEADLETTERDIGEST_OPERATIONSADDRESS: operations@example.com
   WINEMALL_TRACING_SAMPLED: 0.01
   OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: http://collector.monitoring:4318/v1/traces

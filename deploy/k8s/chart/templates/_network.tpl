@@ -58,10 +58,10 @@ which may be in a private network, opens its port to any address.
 {{- if eq .name "notification-service" }}
   {{- /* The merchant can add a webhook at any time. */}}
   {{- $needsInternet = true }}
-  {{- $mail := coalesce .settings.WINEMALL_MAIL_PROVIDER (and .settings.WINEMALL_MAIL_SMTP_HOST "SMTP") (and .settings.WINEMALL_MAIL_FROM "SES") "NONE" | upper }}
-  {{- if eq $mail "SMTP" }}
-- ports: [{port: {{ .settings.WINEMALL_MAIL_SMTP_PORT | default 587 }}}]
-  {{- else if eq $mail "SES" }}
+  {{- $email := coalesce .settings.WINEMALL_EMAIL_PROVIDER (and .settings.WINEMALL_EMAIL_SMTP_HOST "SMTP") (and .settings.WINEMALL_EMAIL_FROM "SES") "NONE" | upper }}
+  {{- if eq $email "SMTP" }}
+- ports: [{port: {{ .settings.WINEMALL_EMAIL_SMTP_PORT | default 587 }}}]
+  {{- else if eq $email "SES" }}
 # The agent of EKS Pod Identity hands out the credentials of the pod's role.
 - ports: [{port: 80}]
   to:

@@ -1,12 +1,12 @@
 # These secrets are public, so that the service refuses them without this profile.
-winemall.mail:
+winemall.email:
   from: WineMall <no-reply@winemall.example>
   per-second: 200
   unsubscribe.secret: these-links-are-for-the-local-mall-only
   ses.endpoint: http://127.0.0.1:8025
   # The simulator of SES also plays SNS.
   feedback:
-    topics: ["arn:aws:sns:ap-northeast-2:000000000000:mails"]
+    topics: ["arn:aws:sns:ap-northeast-2:000000000000:emails"]
     endpoint: http://127.0.0.1:8025
 winemall.restock.subscribe-out-of-stock: true
 winemall.merchant:

@@ -1,2 +1,2 @@
 # In demos and benchmarks, one customer may place thousands of orders.
-winemall.mail.beyond-share-max: 1000000
+winemall.email.beyond-share-max: 1000000

@@ -4,7 +4,7 @@ spring.http.clients.imperative.factory: jdk
 server.port: 8086
 winemall:
   database: notifications
-  mail:
+  email:
     ses:
       region: ap-northeast-2
   dead-letter-digest:

@@ -14,7 +14,7 @@ test("values are encoded, and only undefined ones are left out", () => {
 });
 
 test("only the named and filled parameters of an address reach the API", () => {
-  const query = new URLSearchParams("q=&type=RED&ref=mail");
+  const query = new URLSearchParams("q=&type=RED&ref=email");
 
   expect(apiPath("/api/products", entered(query, ["q", "type"]))).toBe("/api/products?type=RED");
 });

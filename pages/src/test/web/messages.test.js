@@ -29,7 +29,7 @@ const messagesIn = (all, pattern) =>
 const written = (language) => messagesIn(files, `/${language}/(\\w+)\\.json`);
 const english = written("en");
 
-/** The console proposes one text for a mail to customers. */
+/** The console proposes one text for an email to customers. */
 const isForCustomers = (key) =>
   !key.startsWith("console.") || key === "console.announcement.proposal";
 

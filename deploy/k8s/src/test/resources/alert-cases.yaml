@@ -63,14 +63,14 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations: {summary: "Audit results are missing"}
 
-  - name: "MailComplaints: bounces are no complaints"
+  - name: "EmailComplaints: bounces are no complaints"
     interval: 1m
     input_series:
-      - {series: 'winemall_mail_feedback_total{kind="BOUNCE"}', values: 0+1x5}
-      - {series: 'winemall_mail_feedback_total{kind="COMPLAINT"}', values: 0 0 0 1 1}
+      - {series: 'winemall_email_feedback_total{kind="BOUNCE"}', values: 0+1x5}
+      - {series: 'winemall_email_feedback_total{kind="COMPLAINT"}', values: 0 0 0 1 1}
     alert_rule_test:
-      - {alertname: MailComplaints, eval_time: 2m}
-      - alertname: MailComplaints
+      - {alertname: EmailComplaints, eval_time: 2m}
+      - alertname: EmailComplaints
         eval_time: 4m
         exp_alerts:
           - exp_labels: {severity: ticket}
@@ -522,37 +522,37 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "The supplier is not responding"}
 
-  - name: "MailsOld: a mail keeps waiting"
+  - name: "EmailsOld: an email keeps waiting"
     interval: 1m
     input_series:
-      - {series: 'winemall_mail_oldest_age_seconds{kind="PAID"}', values: 600+60x8}
+      - {series: 'winemall_email_oldest_age_seconds{kind="PAID"}', values: 600+60x8}
     alert_rule_test:
-      - {alertname: MailsOld, eval_time: 5m}
-      - alertname: MailsOld
+      - {alertname: EmailsOld, eval_time: 5m}
+      - alertname: EmailsOld
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, kind: PAID}
             exp_annotations: {summary: "An email of kind PAID has been waiting for 16m 0s"}
 
-  - name: "MailsFailed: mails begin to fail"
+  - name: "EmailsFailed: emails begin to fail"
     interval: 1m
     input_series:
-      - {series: 'winemall_mail_failed_total{kind="PAID"}', values: 0x10 0+1x20}
+      - {series: 'winemall_email_failed_total{kind="PAID"}', values: 0x10 0+1x20}
     alert_rule_test:
-      - {alertname: MailsFailed, eval_time: 10m}
-      - alertname: MailsFailed
+      - {alertname: EmailsFailed, eval_time: 10m}
+      - alertname: EmailsFailed
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, kind: PAID}
             exp_annotations: {summary: "10 emails of kind PAID failed in ten minutes"}
 
-  - name: "MailsInDoubt: mails wait for a decision"
+  - name: "EmailsInDoubt: emails wait for a decision"
     interval: 1m
     input_series:
-      - {series: 'winemall_mail_in_doubt', values: 0 2x7}
+      - {series: 'winemall_email_in_doubt', values: 0 2x7}
     alert_rule_test:
-      - {alertname: MailsInDoubt, eval_time: 5m}
-      - alertname: MailsInDoubt
+      - {alertname: EmailsInDoubt, eval_time: 5m}
+      - alertname: EmailsInDoubt
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: ticket}

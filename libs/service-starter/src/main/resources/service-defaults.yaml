@@ -25,7 +25,7 @@ spring:
         socketTimeout: 30
         # Number of executions after which a statement is prepared on the server.
         prepareThreshold: 3
-        # Otherwise the driver's exceptions quote the failed row or batch, and e-mail addresses would reach the log.
+        # Otherwise the driver's exceptions quote the failed row or batch, and email addresses would reach the log.
         logServerErrorDetail: false
   # These settings apply to the services that depend on spring-boot-starter-data-jpa (ADR 13).
   jpa:

@@ -7,8 +7,8 @@ winemall.merchant:
   representative: Jane Roe
   business-number: 123-45-67890
   mail-order-number: 2026-Seoul-0001
-winemall.mail:
+winemall.email:
   provider: SIMULATOR
   from: WineMall <no-reply@winemall.example>
-  # Tests that send mails start a server of their own.
+  # Tests that send emails start a server of their own.
   ses.endpoint: http://127.0.0.1:1

@@ -6,7 +6,7 @@ const COUNTRIES = new Intl.DisplayNames(language, { type: "region" });
 
 export const countryName = (code: string) => COUNTRIES.of(code) ?? code;
 
-/** The countries that write the postal code after the town. `PostalCodes` has this list for mails. */
+/** The countries that write the postal code after the town. `PostalCodes` has this list for emails. */
 const CODE_AFTER_TOWN = `
   AS AU BD BH BM BN BR CA CC CN CX EG FK FM GB GG GS GU HM HN HU ID IE IL IM
   IN IO IQ IR JE JO JP KE KH KR LB LK LS LV MH MM MN MP MT MV NF NG NP NZ PG

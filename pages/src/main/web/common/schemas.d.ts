@@ -49,8 +49,8 @@ export interface paths {
     "/api/announcements/{id}/estimate": {
         get: operations["announcementEstimate"];
     };
-    "/api/announcements/{id}/mail": {
-        get: operations["announcementMail"];
+    "/api/announcements/{id}/email": {
+        get: operations["announcementEmail"];
     };
     "/api/announcements/{id}/preview": {
         get: operations["announcementPreview"];
@@ -426,9 +426,9 @@ export interface paths {
     "/api/opening/identification": {
         get: operations["openingAskAgency"];
     };
-    "/api/opening/mail": {
-        get: operations["openingLastMail"];
-        post: operations["openingSendMail"];
+    "/api/opening/email": {
+        get: operations["openingLastEmail"];
+        post: operations["openingSendEmail"];
     };
     "/api/opening/payments": {
         get: operations["openingAskProvider"];
@@ -2071,7 +2071,7 @@ export interface components {
             ruleId: string;
             status: "OPEN" | "ACKNOWLEDGED" | "RESOLVED";
             subject: string;
-            subjectKind: "ORDER" | "WINE" | "SALE" | "CAMPAIGN" | "USER" | "MAIL" | "ANNOUNCEMENT" | "REPLENISHMENT" | "SERVICE";
+            subjectKind: "ORDER" | "WINE" | "SALE" | "CAMPAIGN" | "USER" | "EMAIL" | "ANNOUNCEMENT" | "REPLENISHMENT" | "SERVICE";
             title: components["schemas"]["LocalizedText"];
         };
         Findings: {
@@ -2521,12 +2521,12 @@ export interface components {
         LotReceipt: {
             receipt: string;
         };
-        MailPreview: {
+        EmailPreview: {
             html: string;
             subject: string;
             text: string;
         };
-        MailSummary: {
+        EmailSummary: {
             attempts: number;
             cause: string;
             createdAt: string;
@@ -2539,12 +2539,12 @@ export interface components {
             status: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_LEFT";
             subject?: string;
         };
-        MailTest: {
+        EmailTest: {
             bounced: boolean;
-            last?: components["schemas"]["MailSummary"];
+            last?: components["schemas"]["EmailSummary"];
             provider: "NONE" | "SIMULATOR" | "SES" | "SMTP";
         };
-        MailText: {
+        EmailText: {
             text: string;
         };
         MarkdownText: {
@@ -2820,7 +2820,7 @@ export interface components {
             others?: string[];
             under?: string;
         };
-        NewTestMail: {
+        NewTestEmail: {
             address: string;
             language: "KO" | "EN";
         };
@@ -3081,8 +3081,8 @@ export interface components {
             content: components["schemas"]["LoggedAction"][];
             page: components["schemas"]["Page"];
         };
-        PageOfMailSummary: {
-            content: components["schemas"]["MailSummary"][];
+        PageOfEmailSummary: {
+            content: components["schemas"]["EmailSummary"][];
             page: components["schemas"]["Page"];
         };
         PageOfMissingTerm: {
@@ -4779,7 +4779,7 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    announcementMail: {
+    announcementEmail: {
         parameters: {
             query: {
                 language: "KO" | "EN";
@@ -4809,7 +4809,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["MailPreview"];
+                    "application/json": components["schemas"]["EmailPreview"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -7052,7 +7052,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["PageOfMailSummary"];
+                    "application/json": components["schemas"]["PageOfEmailSummary"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -7070,7 +7070,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["PageOfMailSummary"];
+                    "application/json": components["schemas"]["PageOfEmailSummary"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -7150,7 +7150,7 @@ export interface operations {
         responses: {
             202: {
                 content: {
-                    "application/json": components["schemas"]["MailSummary"];
+                    "application/json": components["schemas"]["EmailSummary"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -7165,7 +7165,7 @@ export interface operations {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["MailText"];
+                    "application/json": components["schemas"]["EmailText"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -7191,26 +7191,26 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    openingLastMail: {
+    openingLastEmail: {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["MailTest"];
+                    "application/json": components["schemas"]["EmailTest"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    openingSendMail: {
+    openingSendEmail: {
         requestBody: {
             content: {
-                "application/json": components["schemas"]["NewTestMail"];
+                "application/json": components["schemas"]["NewTestEmail"];
             };
         };
         responses: {
             202: {
                 content: {
-                    "application/json": components["schemas"]["MailTest"];
+                    "application/json": components["schemas"]["EmailTest"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -48,7 +48,7 @@ export function useSystem() {
 
   const open = sagas.data?.open ?? [];
   const stuck = open.reduce((sum, group) => sum + group.stuck, 0);
-  const mails = [failed, inDoubt].reduce((sum, { data }) => sum + total(data), 0);
+  const emails = [failed, inDoubt].reduce((sum, { data }) => sum + total(data), 0);
   const broken = audit.data?.checks.filter(({ holds }) => !holds).length ?? 0;
   const silent = new Set(letters.data?.unavailable);
   if (failed.isAway) silent.add("notification-service");
@@ -60,7 +60,7 @@ export function useSystem() {
     broken > 0 && text.broken({ rules: broken }),
     stuck > 0 && text.stuck({ orders: stuck }),
     total(letters.data) > 0 && text.letters({ count: total(letters.data) }),
-    mails > 0 && text.mailsFailed({ count: mails }),
+    emails > 0 && text.emailsFailed({ count: emails }),
   ].filter((fault) => fault !== false);
   return { sagas, letters, audit, open, broken, silent, isKnown, faults };
 }

@@ -125,8 +125,8 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     may("audit") ? apiPath("/api/payments/differences", { size: 1 }) : undefined,
     pace,
   );
-  const mails = useLoaded(
-    may("mails") ? apiPath("/api/notifications", { status: "FAILED", size: 1 }) : undefined,
+  const emails = useLoaded(
+    may("emails") ? apiPath("/api/notifications", { status: "FAILED", size: 1 }) : undefined,
     pace,
   );
   const allocations = useLoaded(
@@ -167,7 +167,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     if (wines.some((it) => it.status === "SHORT")) items.push([href, words.short({ name })]);
     if (wines.some((it) => it.status === "KEPT")) items.push([href, words.kept({ name })]);
   }
-  count(mails, `${paths.mails}?status=FAILED`, text.mailsFailed);
+  count(emails, `${paths.emails}?status=FAILED`, text.emailsFailed);
   for (const { id, name, active, needsAttention } of webhooks.data ?? []) {
     if (!needsAttention) continue;
     items.push([
@@ -176,7 +176,7 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     ]);
   }
 
-  const isAway = [withdrawals, shortages, differences, mails, allocations, webhooks].some(
+  const isAway = [withdrawals, shortages, differences, emails, allocations, webhooks].some(
     (it) => it.isAway,
   );
   // A link keeps its target and its focus while other tasks appear and its own count changes.

@@ -23,8 +23,8 @@ export type DeadLetter = Api["DeadLetterView"];
 
 export type Finding = Api["Finding"];
 export type OfferedRepairs = Api["OfferedRepairs"];
-export type Mail = Api["MailSummary"];
-export type MailStatus = Mail["status"];
+export type Email = Api["EmailSummary"];
+export type EmailStatus = Email["status"];
 
 export type PaymentDifference = Api["Listed"];
 export type OpenRefund = Api["Refund"];

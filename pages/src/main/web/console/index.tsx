@@ -24,7 +24,7 @@ import { ImportPage } from "./customer/ImportPage";
 import { DeadLettersPage } from "./DeadLettersPage";
 import { HolidaysPage } from "./HolidaysPage";
 import { Layout } from "./Layout";
-import { MailsPage } from "./MailsPage";
+import { EmailsPage } from "./EmailsPage";
 import { OpeningPage } from "./opening/OpeningPage";
 import { DeliveriesPage } from "./order/DeliveriesPage";
 import { OrderPage } from "./order/OrderPage";
@@ -122,7 +122,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   contentSettings: ["contentSettings", ContentSettingsPage],
   settingsHistory: ["settingsHistory", SettingsHistoryPage],
   holidays: ["holidays", HolidaysPage],
-  mails: ["mails", MailsPage],
+  emails: ["emails", EmailsPage],
   system: ["system", SystemPage],
   sagas: ["sagas", SagasPage],
   deadLetters: ["deadLetters", DeadLettersPage],

@@ -41,7 +41,7 @@ const MENU = {
     announcements: ["GET /api/announcements"],
     coupons: ["POST /api/coupon-campaigns"],
     discountCodes: ["GET /api/discount-codes"],
-    mails: ["GET /api/notifications"],
+    emails: ["GET /api/notifications"],
   },
   finances: {
     salesReport: ["GET /api/reports/sales"],

@@ -50,7 +50,7 @@ spring:
 server:
   port: ${mailbox-port}
   tomcat.threads.max: 256
-# Receives what SES reports about mails that bounced, and complaints.
+# Receives what SES reports about emails that bounced, and complaints.
 feedback-to: http://127.0.0.1:8080/api/ses/notifications
 
 ---

@@ -2,7 +2,7 @@
 
 -- Module customer
 
--- The recipients of mails, copied from user-service's events. The row of a customer who has left
+-- The recipients of emails, copied from user-service's events. The row of a customer who has left
 -- stays without personal data, so that a late event cannot bring the customer back.
 create table customer (
     id                     uuid    not null,
@@ -23,7 +23,7 @@ create table customer (
     consent_renewal_at     timestamptz,
     -- It is false for a customer who has never decided.
     refuses_marketing    boolean not null default false,
-    -- Whether the age check has found a minor, who gets no mail that offers wine.
+    -- Whether the age check has found a minor, who gets no email that offers wine.
     minor                  boolean not null default false,
     constraint customer_pk primary key (id),
     constraint customer_who_left_is_forgotten check (
@@ -39,11 +39,11 @@ create index customer_consent_renewal on customer (consent_renewal_at)
 -- This index is empty while the audit holds, so the audit need not read the table.
 create index customer_left_with_address on customer (id) where has_left and email is not null;
 
--- Module mail
+-- Module email
 
--- One row for each mail. A customer's address and language are looked up when the mail is sent.
+-- One row for each email. A customer's address and language are looked up when the email is sent.
 -- The pages are kept half empty, so that setting handed_at touches no index.
-create table mail (
+create table email (
     id           uuid        not null,
     kind         text        not null,
     cause        text        not null,
@@ -52,23 +52,23 @@ create table mail (
     told_version bigint,
     customer_id  uuid,
     address      text,
-    -- The MailContent, which has the variables of the template.
+    -- The EmailContent, which has the variables of the template.
     facts        json        not null,
     status       text        not null,
-    -- The rank of a MailPriority. The lowest number is sent first.
+    -- The rank of an EmailPriority. The lowest number is sent first.
     priority     integer     not null default 0,
-    -- The next attempt of a PENDING mail, or the end of the lease of one that is SENDING.
+    -- The next attempt of a PENDING email, or the end of the lease of one that is SENDING.
     due_at       timestamptz not null,
     -- A reminder is withdrawn at this time, or earlier if its cause is settled.
     expires_at   timestamptz,
     claim        uuid,
-    -- When the call to the provider began. From then on the provider may have sent the mail.
+    -- When the call to the provider began. From then on the provider may have sent the email.
     handed_at    timestamptz,
     attempts     integer     not null default 0,
     last_error   text,
     language     text,
     subject      text,
-    -- The text of a mail about an order as it was last sent, without its secrets. Rendering it again
+    -- The text of an email about an order as it was last sent, without its secrets. Rendering it again
     -- would show the present deadline and the present settings.
     sent_text    text,
     message_id   text,
@@ -78,63 +78,63 @@ create table mail (
     -- When the first attempt was due.
     asked_at     timestamptz not null,
     created_at   timestamptz not null,
-    constraint mail_pk primary key (id),
-    constraint mail_once_for_cause_and_addressee
+    constraint email_pk primary key (id),
+    constraint email_once_for_cause_and_addressee
         unique nulls not distinct (cause, kind, customer_id, address),
-    constraint mail_told_by_and_version check (num_nulls(told_by, told_version) <> 1),
-    constraint mail_has_one_addressee check (num_nonnulls(customer_id, address) = 1),
-    constraint mail_status_known check (
+    constraint email_told_by_and_version check (num_nulls(told_by, told_version) <> 1),
+    constraint email_has_one_addressee check (num_nonnulls(customer_id, address) = 1),
+    constraint email_status_known check (
         status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING', 'SENT', 'FAILED', 'IN_DOUBT',
                    'WITHDRAWN', 'SUPPRESSED', 'RECIPIENT_LEFT')),
-    -- A mail in doubt may keep its claim, so that an instance that was only slow can store its result.
-    constraint mail_under_way_is_claimed check (
+    -- An email in doubt may keep its claim, so that an instance that was only slow can store its result.
+    constraint email_under_way_is_claimed check (
         case status
             when 'SENDING' then claim is not null
             when 'IN_DOUBT' then true
             else claim is null
         end),
-    constraint mail_in_doubt_was_handed_over check (status <> 'IN_DOUBT' or handed_at is not null),
-    constraint mail_sent_has_message_id check (status <> 'SENT' or message_id is not null),
-    constraint mail_suppressed_says_why check (status <> 'SUPPRESSED' or last_error is not null)
+    constraint email_in_doubt_was_handed_over check (status <> 'IN_DOUBT' or handed_at is not null),
+    constraint email_sent_has_message_id check (status <> 'SENT' or message_id is not null),
+    constraint email_suppressed_says_why check (status <> 'SUPPRESSED' or last_error is not null)
 ) with (autovacuum_vacuum_scale_factor = 0.05, autovacuum_analyze_scale_factor = 0.05, fillfactor = 50);
 
-create index mail_due on mail (priority, due_at) where status in ('PENDING', 'SENDING');
--- Few mails are being sent at any time, whereas mail_due also has the backlog and all reminders.
-create index mail_sending on mail (due_at) where status = 'SENDING';
-create index mail_at_rest on mail (status, id)
+create index email_due on email (priority, due_at) where status in ('PENDING', 'SENDING');
+-- Few emails are being sent at any time, whereas email_due also has the backlog and all reminders.
+create index email_sending on email (due_at) where status = 'SENDING';
+create index email_at_rest on email (status, id)
     where status in ('WAITING_FOR_ADDRESS', 'FAILED', 'IN_DOUBT', 'RECIPIENT_LEFT');
--- The email list, for the rare statuses that mail_at_rest lacks.
-create index mail_dropped on mail (status, id) where status in ('SUPPRESSED', 'WITHDRAWN');
-create index mail_customer on mail (customer_id, created_at);
-create index mail_address on mail (lower(address)) where address is not null;
-create index mail_awaited on mail (id) where awaited;
+-- The email list, for the rare statuses that email_at_rest lacks.
+create index email_dropped on email (status, id) where status in ('SUPPRESSED', 'WITHDRAWN');
+create index email_customer on email (customer_id, created_at);
+create index email_address on email (lower(address)) where address is not null;
+create index email_awaited on email (id) where awaited;
 -- The audit reads these two indexes instead of the table.
-create index mail_sent_again on mail (id) where sent_count > 1;
-create index mail_without_reason on mail (id)
+create index email_sent_again on email (id) where sent_count > 1;
+create index email_without_reason on email (id)
     where status in ('FAILED', 'IN_DOUBT', 'SUPPRESSED') and last_error is null;
 
 -- Finds the notices to delete. It leaves out the frequent order emails, which are kept longer.
-create index mail_notice_age on mail (created_at)
+create index email_notice_age on email (created_at)
     where kind not in ('PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT', 'PAYMENT_REMINDER', 'ORDER_PAID',
                        'PAYMENT_INSTRUCTIONS', 'OFFLINE_PAYMENT_REMINDER', 'INVOICE_ISSUED',
                        'ORDER_SHIPPED', 'ORDER_READY', 'PICKUP_REMINDER', 'ORDER_COLLECTED',
                        'OUT_OF_STOCK', 'ORDER_TIMED_OUT', 'ORDER_CANCELED', 'ORDER_REFUNDED');
 
--- The requests of staff to send a mail again, with what had become of the mail before.
-create table mail_resend (
+-- The requests of staff to send an email again, with what had become of the email before.
+create table email_resend (
     id                  bigint generated always as identity,
-    mail_id             uuid        not null,
+    email_id             uuid        not null,
     requested_by        text        not null,
     requested_at        timestamptz not null,
     previous_status     text        not null,
     previous_attempts   integer     not null,
     previous_message_id text,
     previous_error      text,
-    constraint mail_resend_pk primary key (id),
-    constraint mail_resend_of_mail foreign key (mail_id) references mail (id)
+    constraint email_resend_pk primary key (id),
+    constraint email_resend_of_email foreign key (email_id) references email (id)
 );
 
-create index mail_resend_mail on mail_resend (mail_id);
+create index email_resend_email on email_resend (email_id);
 
 -- The causes that need no reminder any more. They are kept for a while, because the message that
 -- settles a cause and the one that asks for its reminder arrive over two topics, in any order.
@@ -146,7 +146,7 @@ create table settled_cause (
 );
 
 -- Notices for all administrators. A row waits here until user-service has said who they are, and is
--- then replaced by their mails.
+-- then replaced by their emails.
 create table administrator_notice (
     cause                text primary key,
     kind                 text not null,
@@ -157,48 +157,48 @@ create table administrator_notice (
 -- Module sending
 
 -- The rate limit that all instances share: the next time slot that is free.
-create table mail_pace (
+create table email_pace (
     id        boolean     not null default true,
     next_turn timestamptz not null,
-    constraint mail_pace_pk primary key (id),
-    constraint mail_pace_is_one_row check (id)
+    constraint email_pace_pk primary key (id),
+    constraint email_pace_is_one_row check (id)
 );
 
-insert into mail_pace (next_turn) values (clock_timestamp());
+insert into email_pace (next_turn) values (clock_timestamp());
 
--- The mails that MailQuotaLimiter has counted within a day. A row does not belong to a customer,
+-- The emails that EmailQuotaLimiter has counted within a day. A row does not belong to a customer,
 -- because deleting an account must not reset it.
-create table mail_quota (
+create table email_quota (
     holder bytea       not null, -- SHA-256 of a mailbox, or of a customer's id
-    mails  bigint      not null,
+    emails  bigint      not null,
     since  timestamptz not null,
-    constraint mail_quota_pk primary key (holder)
+    constraint email_quota_pk primary key (holder)
 );
 
-create index mail_quota_age on mail_quota (since);
+create index email_quota_age on email_quota (since);
 
 -- Module bounce
 
--- The addresses that get no mails, because of a permanent bounce or a complaint. The row stays when
+-- The addresses that get no emails, because of a permanent bounce or a complaint. The row stays when
 -- staff lift the suppression.
-create table mail_suppression (
+create table email_suppression (
     id            uuid        not null,
     address       text        not null,
     cause         text        not null,
     detail        text        not null, -- what the provider said
-    mail_id       uuid,                 -- which mail it was about, if the provider said so
+    email_id       uuid,                 -- which email it was about, if the provider said so
     since         timestamptz not null,
     lifted_at     timestamptz,
     lifted_by     text,
     lifted_reason text,
-    constraint mail_suppression_pk primary key (id),
-    constraint mail_suppression_cause_known check (cause in ('BOUNCE', 'COMPLAINT')),
-    constraint mail_suppression_address_is_lower_case check (address = lower(address)),
-    constraint mail_suppression_is_lifted_or_not check (
+    constraint email_suppression_pk primary key (id),
+    constraint email_suppression_cause_known check (cause in ('BOUNCE', 'COMPLAINT')),
+    constraint email_suppression_address_is_lower_case check (address = lower(address)),
+    constraint email_suppression_is_lifted_or_not check (
         num_nonnulls(lifted_at, lifted_by, lifted_reason) in (0, 3))
 );
 
-create unique index mail_suppression_once_in_force on mail_suppression (address)
+create unique index email_suppression_once_in_force on email_suppression (address)
     where lifted_at is null;
 
 -- The messages of Amazon SNS that were handled, so that a replay cannot bring back a lifted
@@ -213,7 +213,7 @@ create index sns_message_age on sns_message (received_at);
 
 -- Module order
 
--- The addresses of staff that get a mail for each order that is paid after they were added.
+-- The addresses of staff that get an email for each order that is paid after they were added.
 create table new_order_recipient (
     address text        not null, -- in lower case
     since   timestamptz not null default now(),
@@ -244,7 +244,7 @@ create table restock_subscription (
     -- The time of the order that was out of stock. It is null if the customer asked for the notice.
     ordered_at  timestamptz,
     since       timestamptz not null,
-    mails       integer     not null default 0,
+    emails       integer     not null default 0,
     constraint restock_subscription_pk primary key (product_id, customer_id),
     constraint restock_subscription_state_known check (state in ('SUBSCRIBED', 'OPTED_OUT'))
 );
@@ -254,7 +254,7 @@ create index restock_subscription_customer on restock_subscription (customer_id)
 -- Module reminder
 
 -- The releases whose customers may have to be reminded, or to be told of a cancellation. A row has
--- what that mail needs even if the release is deleted, and goes when the release is over.
+-- what that email needs even if the release is deleted, and goes when the release is over.
 create table watched_release (
     id           uuid        not null,
     name         text        not null,
@@ -290,7 +290,7 @@ create table expected_rush (
 
 -- Module announcement
 
--- What the merchant tells customers who have agreed to marketing. Its mails are rows of mail with
+-- What the merchant tells customers who have agreed to marketing. Its emails are rows of email with
 -- the cause '<id>/announcement'.
 create table announcement (
     id            uuid        not null,
@@ -299,8 +299,8 @@ create table announcement (
     send_at       timestamptz,
     stop_reason   text,
     due_at        timestamptz,          -- the next step of the sending; null if there is none
-    content       jsonb,                -- of the mails that are written so far
-    written_until uuid,                 -- mails are written in the order of the customers' ids
+    content       jsonb,                -- of the emails that are written so far
+    written_until uuid,                 -- emails are written in the order of the customers' ids
     all_written   boolean     not null,
     recipients    integer     not null,
     sent          integer     not null,
@@ -318,15 +318,15 @@ create index announcement_due on announcement (due_at) where due_at is not null;
 -- The sales whose times an announcement has named. A row goes when its sale is over.
 create table announced_sale (
     id      uuid    not null,
-    content json    not null,           -- a mail with the sale as it was last seen
+    content json    not null,           -- an email with the sale as it was last seen
     moves   integer not null default 0, -- how often its times have changed
-    checked boolean not null,           -- false if mails may have left since the last comparison
+    checked boolean not null,           -- false if emails may have left since the last comparison
     constraint announced_sale_pk primary key (id)
 );
 
 -- Module deadletters
 
--- When the next mail about dead letters may be written. All instances share the one row.
+-- When the next email about dead letters may be written. All instances share the one row.
 create table dead_letter_digest (
     id     boolean     not null default true,
     due_at timestamptz not null,
@@ -351,7 +351,7 @@ create table webhook_endpoint (
     previous_until  timestamptz, -- until then, the previous secret signs as well
     failures        integer     not null default 0, -- calls in a row that have failed
     failing_since   timestamptz, -- the first of those calls
-    reported_at     timestamptz not null default 'epoch', -- the last mail about failures
+    reported_at     timestamptz not null default 'epoch', -- the last email about failures
     last_result     text,
     paused_until    timestamptz not null default 'epoch',
     leased_until    timestamptz not null default 'epoch'

@@ -56,7 +56,7 @@ create table customer_order (
     payment_due_at       timestamptz,
     is_at_provider       boolean     not null default false, -- see GracePeriod
     grace_ends_at        timestamptz,
-    told_at              timestamptz, -- when the winner of a ballot was mailed
+    told_at              timestamptz, -- when the winner of a ballot was emailed
     offline_payment       jsonb,      -- if it is paid at pick-up or by transfer; see OfflinePayment
     money_balance        bigint      not null default 0, -- of that payment: a surplus, or missing if negative
     is_reopened          boolean     not null default false, -- its payment was withdrawn, and its stock stays committed
@@ -1136,7 +1136,7 @@ create table settings_change (
     constraint settings_change_pkey primary key (version)
 );
 
--- A picture is named after its content. It is never deleted, because the history and mails that
+-- A picture is named after its content. It is never deleted, because the history and emails that
 -- were sent may refer to it.
 create table shop_picture (
     name    text  not null,

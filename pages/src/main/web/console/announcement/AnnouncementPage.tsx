@@ -16,7 +16,7 @@ import { Progress, SendForm } from "./Sending";
 const pace = ({ status, waiting }: Announcement) =>
   status === "SCHEDULED" || status === "SENDING" || waiting > 0 ? 2_000 : undefined;
 
-/** An announcement: its draft, its mail, and its sending. */
+/** An announcement: its draft, its email, and its sending. */
 export function AnnouncementPage({ id }: { id: string }) {
   const path = apiPath("/api/announcements/{id}", { id });
   const { data: it, problem, reload } = useLoaded(path, pace);
@@ -67,7 +67,7 @@ export function AnnouncementPage({ id }: { id: string }) {
           <Progress of={it} reload={reload} />
         </Section>
       )}
-      <Section title={words.mail} span={7}>
+      <Section title={words.email} span={7}>
         <Preview key={saves} id={id} />
       </Section>
       {isDraft && (

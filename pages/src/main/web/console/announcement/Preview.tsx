@@ -11,7 +11,7 @@ import { languageName } from "../languageName";
 import { staff } from "../staff";
 import { text } from "../text";
 
-/** Shows the mail of an announcement in each language, and sends it as a test. */
+/** Shows the email of an announcement in each language, and sends it as a test. */
 export function Preview({ id }: { id: string }) {
   const [chosen, choose] = useState(language);
   const shown = chosen.toUpperCase() as Api["NewAnnouncementTest"]["language"];
@@ -37,9 +37,9 @@ export function Preview({ id }: { id: string }) {
           </p>
           <iframe
             key={shown}
-            class="mail-preview"
-            title={words.mail}
-            src={apiPath("/api/announcements/{id}/mail", { id, language: shown })}
+            class="email-preview"
+            title={words.email}
+            src={apiPath("/api/announcements/{id}/email", { id, language: shown })}
           />
           <Action
             title={words.test}

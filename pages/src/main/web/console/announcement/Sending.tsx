@@ -23,7 +23,7 @@ const useEstimate = (id: string, sendAt: string | undefined) =>
 const roundedUp = (seconds: number) => (seconds > 60 ? Math.ceil(seconds / 60) * 60 : seconds);
 
 /**
- * Shows who gets the announcement, how long sending takes, and whether the last mail would be sent
+ * Shows who gets the announcement, how long sending takes, and whether the last email would be sent
  * too late.
  */
 function EstimateText({ of: it }: { of: Estimate }) {

@@ -15,7 +15,7 @@ function shortened(title: string) {
 
 /**
  * Proposes the announcement of a sale in each of the shop's languages. The words have no date or
- * price, because the mail adds those that hold when it is sent.
+ * price, because the email adds those that hold when it is sent.
  */
 export async function proposalFor(saleName: string, wine: Wine) {
   const titleIn = (it: Language) => translationOf(wine, "title", it) ?? wine.title;

@@ -6,7 +6,7 @@ import { OrderTotal } from "../../common/OrderTotal";
 import { useLoaded } from "../../common/useLoaded";
 import type { Participation, Saga } from "../api";
 import { Board } from "../Board";
-import { mailColumns } from "../MailsPage";
+import { emailColumns } from "../EmailsPage";
 import { listedLinesOf, OrderLink } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
@@ -96,14 +96,14 @@ export function CustomerPage({ id }: { id: string }) {
       )}
       {user && (
         <Rows
-          title={text.mails}
+          title={text.emails}
           span={8}
           path={apiPath("/api/notifications", { recipient: user.email, size: 10 })}
           idOf={({ id }) => id}
-          columns={mailColumns.filter(({ title }) => title !== text.recipient)}
-          none={text.noMails}
+          columns={emailColumns.filter(({ title }) => title !== text.recipient)}
+          none={text.noEmails}
           aside={
-            <a href={`/console/mails?${new URLSearchParams({ q: user.email })}`}>{text.all}</a>
+            <a href={`/console/emails?${new URLSearchParams({ q: user.email })}`}>{text.all}</a>
           }
         />
       )}

@@ -18,7 +18,7 @@ import { Step } from "./Step";
 import * as verdictOf from "./verdicts";
 
 const words = text.opening;
-const MAIL = "/api/opening/mail";
+const EMAIL = "/api/opening/email";
 
 /**
  * The checklist that leads from an empty shop to its opening. Each step is tested by the service
@@ -26,7 +26,7 @@ const MAIL = "/api/opening/mail";
  */
 export function OpeningPage() {
   const list = useLoaded("/api/opening", () => 3000);
-  const mail = useLoaded(MAIL, ({ last }) =>
+  const email = useLoaded(EMAIL, ({ last }) =>
     last?.status === "PENDING" || last?.status === "SENDING" ? 1000 : undefined,
   );
   const provider = useLoaded("/api/opening/payments");
@@ -50,7 +50,7 @@ export function OpeningPage() {
     fulfilment: verdictOf.fulfilment(checklist),
     terms: verdictOf.terms(checklist),
     notices: verdictOf.notices(checklist),
-    mail: verdictOf.mail(mail),
+    email: verdictOf.email(email),
     payments: verdictOf.payments(checklist, provider),
     invoices: verdictOf.invoices(checklist),
     ageCheck: verdictOf.ageCheck(checklist, agency),
@@ -86,8 +86,8 @@ export function OpeningPage() {
           <Step {...step("notices")}>
             {gaps.includes("NOTICES") && <a href={paths.legalSettings}>{words.addNotices}</a>}
           </Step>
-          <Step {...step("mail")}>
-            {mail.data && mail.data.provider !== "NONE" && <TestMailForm onSent={mail.reload} />}
+          <Step {...step("email")}>
+            {email.data && email.data.provider !== "NONE" && <TestEmailForm onSent={email.reload} />}
           </Step>
           <Step {...step("payments")}>
             <a href={paths.orderSettings}>{text.settings.methods.choose}</a>
@@ -126,7 +126,7 @@ export function OpeningPage() {
 
 /**
  * The first administrator has not chosen the language of their account. While the shop is set up,
- * such an account takes the language of the console, so that its mails use it, too.
+ * such an account takes the language of the console, so that its emails use it, too.
  */
 function AccountLanguage() {
   const { problem, run } = useAction();
@@ -139,14 +139,14 @@ function AccountLanguage() {
   return <Failure of={problem} />;
 }
 
-function TestMailForm({ onSent }: { onSent: () => Promise<void> }) {
+function TestEmailForm({ onSent }: { onSent: () => Promise<void> }) {
   const { isBusy, problem, run } = useAction();
   const submit = (event: SubmitEvent) => {
     const body = {
       address: fieldsOf<"address">(event).address,
-      language: language.toUpperCase() as Api["NewTestMail"]["language"],
+      language: language.toUpperCase() as Api["NewTestEmail"]["language"],
     };
-    void run(() => call("POST", MAIL, { body }).then(onSent));
+    void run(() => call("POST", EMAIL, { body }).then(onSent));
   };
   return (
     <form class="row" onSubmit={submit}>
@@ -158,7 +158,7 @@ function TestMailForm({ onSent }: { onSent: () => Promise<void> }) {
         required
       />
       <button class="button" aria-disabled={isBusy}>
-        {words.sendMail}
+        {words.sendEmail}
       </button>
       <Failure of={problem} />
     </form>

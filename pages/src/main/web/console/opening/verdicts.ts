@@ -59,22 +59,22 @@ export function notices({ gaps, missingNotices }: Checklist) {
   return gaps.includes("NOTICES") ? toDo(words.noticesLack({ list })) : done(words.noticesComplete);
 }
 
-export function mail(test: Loaded<Api["MailTest"]>): Verdict {
+export function email(test: Loaded<Api["EmailTest"]>): Verdict {
   if (!test.data) return checking(test);
   const { provider, last, bounced } = test.data;
-  if (provider === "NONE") return toDo(words.noMailProvider);
-  if (!last) return toDo(words.sendTestMail);
-  if (bounced) return toDo(words.mailBounced({ to: last.recipient ?? "" }));
+  if (provider === "NONE") return toDo(words.noEmailProvider);
+  if (!last) return toDo(words.sendTestEmail);
+  if (bounced) return toDo(words.emailBounced({ to: last.recipient ?? "" }));
   if (last.status === "SENT") {
     return done(
-      words.mailSent({ to: last.recipient ?? "" }),
+      words.emailSent({ to: last.recipient ?? "" }),
       provider === "SIMULATOR" && words.simulated,
     );
   }
   const mend = provider === "SMTP" ? words.mendSmtp : words.mendSes;
   return last.lastError
-    ? toDo(`${words.mailFailed({ reason: last.lastError })} ${mend}`)
-    : { state: "checking", finding: words.mailOnItsWay };
+    ? toDo(`${words.emailFailed({ reason: last.lastError })} ${mend}`)
+    : { state: "checking", finding: words.emailOnItsWay };
 }
 
 /** A provider is tested only if the shop has one and offers it. */

@@ -176,9 +176,9 @@ function Facts({ order }: { order: Order }) {
         {order.cancellationMessage && (
           <Fact name={text.forCustomer}>{order.cancellationMessage}</Fact>
         )}
-        {may("mails") && (
-          <Fact name={text.mails}>
-            <a href={`/console/mails?orderId=${order.id}`}>{text.ofThisOrder}</a>
+        {may("emails") && (
+          <Fact name={text.emails}>
+            <a href={`/console/emails?orderId=${order.id}`}>{text.ofThisOrder}</a>
           </Fact>
         )}
       </dl>

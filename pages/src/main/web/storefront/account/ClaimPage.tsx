@@ -18,7 +18,7 @@ const CLAIMS = "/api/auth/account-claims";
 
 /**
  * The page on which an imported customer claims their account. An offer links to this page with the
- * customer's id. The id alone cannot claim the account: it only lets the customer request a mail
+ * customer's id. The id alone cannot claim the account: it only lets the customer request an email
  * whose link contains the token.
  */
 export function ClaimPage() {
@@ -99,7 +99,7 @@ function Claim({ token }: { token: string }) {
 
 /**
  * Runs a sign-up. If it is refused because the email address has an imported account, this asks the
- * shop to mail the link for claiming that account.
+ * shop to email the link for claiming that account.
  */
 export async function signUpOrClaim(email: string, signUp: () => Promise<unknown>) {
   try {

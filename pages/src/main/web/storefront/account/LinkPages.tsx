@@ -18,7 +18,7 @@ import { remember } from "../../common/user";
 import { NewPassword } from "./NewPassword";
 
 /**
- * This file has the pages that links in mails lead to. Each needs a click to take effect, because
+ * This file has the pages that links in emails lead to. Each needs a click to take effect, because
  * virus scanners open links, too.
  */
 

@@ -7,7 +7,7 @@ import { Unloaded } from "../Unloaded";
 import { AllocationCard } from "./AllocationCard";
 
 /**
- * Lists all allocations that the customer was offered. The mails about allocations link to this
+ * Lists all allocations that the customer was offered. The emails about allocations link to this
  * page.
  */
 export function AllocationsPage() {

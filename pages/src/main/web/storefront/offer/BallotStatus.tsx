@@ -45,7 +45,7 @@ export function BallotStatus({ sale, ballot, entry, RemindMe, children }: Props)
       return (
         <StatusPanel title={isIn ? text.entered : text.isOpen({ until })}>
           <Until time={ballot.entriesUntil} />
-          <p>{isIn ? `${text.canChange({ until })} ${text.mailed}` : text.noHurry}</p>
+          <p>{isIn ? `${text.canChange({ until })} ${text.emailed}` : text.noHurry}</p>
           {entry && <div class="row">{children}</div>}
         </StatusPanel>
       );
@@ -55,7 +55,7 @@ export function BallotStatus({ sale, ballot, entry, RemindMe, children }: Props)
         <StatusPanel title={text.drawOn({ at: dayAndTime(ballot.drawAt) })}>
           <Until time={ballot.drawAt} />
           <p>
-            {stage === "REVIEW" ? text.review : text.listed} {isIn && text.mailed}
+            {stage === "REVIEW" ? text.review : text.listed} {isIn && text.emailed}
           </p>
         </StatusPanel>
       );

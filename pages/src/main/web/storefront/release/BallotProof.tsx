@@ -86,7 +86,7 @@ function Check({ release, items, ballot, seen, isDrawn }: CheckProps) {
     const item = items.find((it) => it.productId === productId);
     return item ? titleOf(item.wine) : String(index + 1);
   });
-  // The links in the mails have their receipts in the fragment, which the shop does not receive.
+  // The links in the emails have their receipts in the fragment, which the shop does not receive.
   const linked = new URLSearchParams(location.hash.slice(1)).get("receipt") ?? "";
 
   const check = (submit: SubmitEvent) => {

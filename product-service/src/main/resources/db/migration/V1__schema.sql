@@ -10,7 +10,7 @@ create function names_producer(name text, producer text) returns boolean
     language sql immutable
     return strpos(' ' || lower(name) || ' ', ' ' || lower(producer) || ' ') > 0;
 
--- The title by which pages, orders, mails and files name a wine: "Gaja Barbaresco 2019, 6 × 1.5 L".
+-- The title by which pages, orders, emails and files name a wine: "Gaja Barbaresco 2019, 6 × 1.5 L".
 -- It always contains the producer and the name, but does not repeat what they share: "Bodegas Muga"
 -- and "Muga Rosado" give "Bodegas Muga Rosado". A name that has its year does not get it twice, and
 -- one bottle of 750 ml has no size.

@@ -1,6 +1,6 @@
 'use strict';
 
-// Whatever comes from a mail is put on the page as text, never as markup. Only its HTML is markup,
+// Whatever comes from an email is put on the page as text, never as markup. Only its HTML is markup,
 // and that goes into the frame, which has neither scripts nor an origin.
 
 const PAGE_SIZE = 25;
@@ -29,16 +29,16 @@ async function refresh() {
     element('count').textContent = 'The mailbox is not responding';
     return;
   }
-  const mails = await answer.json();
+  const emails = await answer.json();
   if (question !== asked) {
     return;
   }
   const total = Number(answer.headers.get('X-Total-Count'));
-  if (mails.length === 0 && offset > 0) {
+  if (emails.length === 0 && offset > 0) {
     offset = 0;
     return refresh();
   }
-  list(mails, total);
+  list(emails, total);
 }
 
 function query() {
@@ -50,39 +50,39 @@ function query() {
   return query;
 }
 
-function list(mails, total) {
-  const last = offset + mails.length;
+function list(emails, total) {
+  const last = offset + emails.length;
   const count = total === 0 ? 'No emails' : `${offset + 1} to ${last} of ${total}`;
   if (element('count').textContent !== count) {
     element('count').textContent = count;
   }
   element('newer').disabled = offset === 0;
   element('older').disabled = last >= total;
-  const ids = mails.map((mail) => mail.id).join();
-  if (element('mails').dataset.ids === ids) {
+  const ids = emails.map((email) => email.id).join();
+  if (element('emails').dataset.ids === ids) {
     return;
   }
   const focused = document.activeElement?.dataset.id;
-  element('mails').dataset.ids = ids;
-  element('mails').replaceChildren(...mails.map(line));
+  element('emails').dataset.ids = ids;
+  element('emails').replaceChildren(...emails.map(line));
   mark();
   if (focused) {
-    // Of a mail that is not on the page any more, the nearest one.
+    // Of an email that is not on the page any more, the nearest one.
     const button = buttons().find((it) => it.dataset.id === focused) ?? buttons().at(-1);
     button?.focus({ preventScroll: true });
   }
 }
 
-function line(mail) {
+function line(email) {
   const button = document.createElement('button');
   button.type = 'button';
-  button.dataset.id = mail.id;
+  button.dataset.id = email.id;
   button.append(
-    span('', mail.subject || '(no subject)'),
-    span('about', `${new Date(mail.at).toLocaleString()} · ${mail.to}`));
+    span('', email.subject || '(no subject)'),
+    span('about', `${new Date(email.at).toLocaleString()} · ${email.to}`));
   button.addEventListener('click', () => {
-    history.replaceState(null, '', `#${mail.id}`);
-    show(mail);
+    history.replaceState(null, '', `#${email.id}`);
+    show(email);
     element('subject').focus();
   });
   const item = document.createElement('li');
@@ -98,7 +98,7 @@ function span(name, text) {
 }
 
 function buttons() {
-  return [...element('mails').querySelectorAll('button')];
+  return [...element('emails').querySelectorAll('button')];
 }
 
 function mark() {
@@ -111,22 +111,22 @@ function mark() {
   }
 }
 
-function show(mail) {
-  shown = mail;
+function show(email) {
+  shown = email;
   mark();
-  element('mail').hidden = mail === null;
-  if (mail === null) {
+  element('email').hidden = email === null;
+  if (email === null) {
     return;
   }
-  element('subject').textContent = mail.subject || '(no subject)';
+  element('subject').textContent = email.subject || '(no subject)';
   element('facts').replaceChildren(
-    ...fact('From', mail.from),
-    ...fact('To', mail.to),
-    ...fact('At', new Date(mail.at).toLocaleString()),
-    ...mail.attachments.flatMap((file, position) => fact('Attachment', link(mail, file, position))),
-    ...Object.entries(mail.headers).flatMap(([name, value]) => fact(name, value)),
-    ...Object.entries(mail.tags).flatMap(([name, value]) => fact(`${name} (tag)`, value)));
-  showAs(mail.html ? form : 'text');
+    ...fact('From', email.from),
+    ...fact('To', email.to),
+    ...fact('At', new Date(email.at).toLocaleString()),
+    ...email.attachments.flatMap((file, position) => fact('Attachment', link(email, file, position))),
+    ...Object.entries(email.headers).flatMap(([name, value]) => fact(name, value)),
+    ...Object.entries(email.tags).flatMap(([name, value]) => fact(`${name} (tag)`, value)));
+  showAs(email.html ? form : 'text');
 }
 
 function fact(name, value) {
@@ -137,20 +137,20 @@ function fact(name, value) {
   return [term, description];
 }
 
-const addressOf = (mail, position) => `api/messages/${mail.id}/attachments/${position}`;
+const addressOf = (email, position) => `api/messages/${email.id}/attachments/${position}`;
 
-function link(mail, file, position) {
+function link(email, file, position) {
   const link = document.createElement('a');
-  link.href = addressOf(mail, position);
+  link.href = addressOf(email, position);
   link.textContent = file.fileName;
   return link;
 }
 
 // A browser does not know the addresses that begin with cid:, so they are replaced by data URIs.
-async function withPictures(mail) {
-  let html = mail.html;
-  for (const [position, file] of mail.attachments.entries()) {
-    const answer = file.contentId && await fetch(addressOf(mail, position)).catch(() => null);
+async function withPictures(email) {
+  let html = email.html;
+  for (const [position, file] of email.attachments.entries()) {
+    const answer = file.contentId && await fetch(addressOf(email, position)).catch(() => null);
     if (answer?.ok) {
       const uri = await dataUri(new Blob([await answer.blob()], { type: file.contentType }));
       html = html.replaceAll(`cid:${file.contentId}`, () => uri);
@@ -176,9 +176,9 @@ async function showAs(chosen) {
   element('text').hidden = chosen === 'html';
   element('text').textContent =
     chosen === 'text' ? shown.text : chosen === 'source' ? shown.html : '';
-  const mail = shown;
-  const html = chosen === 'html' ? `<base target="_blank">${await withPictures(mail)}` : '';
-  if (mail === shown) {
+  const email = shown;
+  const html = chosen === 'html' ? `<base target="_blank">${await withPictures(email)}` : '';
+  if (email === shown) {
     element('html').srcdoc = html;
   }
 }

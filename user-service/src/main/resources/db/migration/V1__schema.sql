@@ -124,7 +124,7 @@ create index user_account_marketing_agreed on user_account (id) where marketing_
 
 -- Module email
 
--- The links in mails that confirm an address, reset a password or claim an account.
+-- The links in emails that confirm an address, reset a password or claim an account.
 create table email_token (
     token_hash  bytea primary key, -- SHA-256; the token itself is not stored
     customer_id uuid        not null references user_account (id) on delete cascade,
@@ -150,7 +150,7 @@ create table mailbox_quota (
 
 -- Module consent
 
--- All decisions, so that the shop can show that it had a consent when it sent a mail.
+-- All decisions, so that the shop can show that it had a consent when it sent an email.
 create table marketing_decision (
     id          uuid primary key,
     number      bigint      generated always as identity,

@@ -72,7 +72,7 @@ class AuthenticationIT {
     }
 
     @Test
-    void links_in_mails_need_no_token() {
+    void links_in_emails_need_no_token() {
         var client = Client.of(port);
         var link = "/api/restock-subscriptions/unsubscribe?token=Ab-_9";
 

@@ -161,10 +161,10 @@ class HeadersIT {
 
     @ParameterizedTest
     @CsvSource({
-        "/api/marketing/unsubscribe, https://mail.example",
+        "/api/marketing/unsubscribe, https://email.example",
         "/api/restock-subscriptions/unsubscribe, null"
     })
-    void a_mail_program_unsubscribes_from_any_origin(String path, String origin) {
+    void an_email_program_unsubscribes_from_any_origin(String path, String origin) {
         var answer =
                 Client.of(port).post(path + "?token=t", "Origin", origin, "Cookie", "access=a");
 

@@ -66,7 +66,7 @@ class RoutesIT {
         "GET,    /api/opening,                            order-service",
         "GET,    /api/opening/payments,                   order-service",
         "GET,    /api/opening/identification,             user-service",
-        "GET,    /api/opening/mail,                       notification-service",
+        "GET,    /api/opening/email,                       notification-service",
         "POST,   /api/orders/1/delivery,                  order-service",
         "POST,   /api/sales,                             order-service",
         "POST,   /api/sales/1/open,                      order-service",

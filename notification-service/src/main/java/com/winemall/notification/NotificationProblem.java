@@ -7,7 +7,7 @@ import com.winemall.starter.web.Problem;
 public interface NotificationProblem {
 
     Problem WRONG_STATUS = new Problem("WRONG_STATUS", 409, "The email cannot be resent now");
-    Problem MAIL_OUTDATED = new Problem("MAIL_OUTDATED", 409, "The email is outdated");
+    Problem EMAIL_OUTDATED = new Problem("EMAIL_OUTDATED", 409, "The email is outdated");
     Problem ADDRESS_SUPPRESSED =
             new Problem("ADDRESS_SUPPRESSED", 409, "The email address is suppressed");
     Problem ALREADY_LIFTED =
@@ -42,7 +42,7 @@ public interface NotificationProblem {
     Problem SIGNATURE_EXPIRED =
             new Problem("SIGNATURE_EXPIRED", 401, "The message is too old, or from the future");
     Problem UNKNOWN_TOPIC =
-            new Problem("UNKNOWN_TOPIC", 403, "The topic is not in winemall.mail.feedback.topics");
+            new Problem("UNKNOWN_TOPIC", 403, "The topic is not in winemall.email.feedback.topics");
     Problem ALREADY_RECEIVED =
             new Problem("ALREADY_RECEIVED", 409, "The message has already been received");
 }

@@ -1,4 +1,4 @@
-/// notification-service: e-mails to customers and staff.
+/// notification-service: emails to customers and staff.
 @NullMarked
 package com.winemall.notification;
 

@@ -37,7 +37,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Messages are handled, mails are sent and requests answered while a newer version's migration
+/// Messages are handled, emails are sent and requests answered while a newer version's migration
 /// adds columns.
 @NotificationTest
 // The next test gets a database that this one has not changed.
@@ -83,7 +83,7 @@ class AddedColumnsIT {
                 "customer",
                 new CustomerRegistered(customer, 1, address, "Jane", "en", now, CONFIRMED));
         receive(
-                "mail",
+                "email",
                 new OrderCanceled(
                         order,
                         3,
@@ -100,7 +100,7 @@ class AddedColumnsIT {
                 new StockReplenished(
                         product, 2, LocalizedText.of("Barolo"), 6, now.plusSeconds(1)));
 
-        await().until(() -> SES.mailsTo(address).size() == 2);
+        await().until(() -> SES.emailsTo(address).size() == 2);
         call(
                 customer,
                 HttpMethod.DELETE,
@@ -138,7 +138,7 @@ class AddedColumnsIT {
         var id = newId();
         jdbc.sql(
                         """
-                        insert into mail_suppression (id, address, cause, detail, since)
+                        insert into email_suppression (id, address, cause, detail, since)
                         values (:id, :address, 'BOUNCE', 'bounced', now())
                         """)
                 .param("id", id)

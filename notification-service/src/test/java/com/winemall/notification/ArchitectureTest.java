@@ -24,7 +24,7 @@ class ArchitectureTest {
                     .notDependOnEachOther();
 
     @ArchTest
-    static final ArchRule only_mails_and_bounces_know_amazon =
+    static final ArchRule only_emails_and_bounces_know_amazon =
             ArchRuleDefinition.noClasses()
                     .that()
                     .resideOutsideOfPackages("..provider.ses..", "..bounce..")
@@ -33,7 +33,7 @@ class ArchitectureTest {
                     .resideInAPackage("software.amazon..");
 
     @ArchTest
-    static final ArchRule only_mails_and_pages_are_rendered_by_mustache =
+    static final ArchRule only_emails_and_pages_are_rendered_by_mustache =
             ArchRuleDefinition.noClasses()
                     .that()
                     .resideOutsideOfPackages("..template..", "..restock..")

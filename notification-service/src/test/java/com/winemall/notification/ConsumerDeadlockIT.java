@@ -20,7 +20,7 @@ import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
-import com.winemall.notification.mail.OpenTransaction;
+import com.winemall.notification.email.OpenTransaction;
 import com.winemall.starter.messaging.DelayedPartitioner;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
@@ -43,7 +43,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// In each test one poll has changed a row, and is about to change a second one. Another poll then
 /// wants both rows, and would reach the second one first.
 ///
-/// The customer's address is unknown, so that the sender leaves the mails alone.
+/// The customer's address is unknown, so that the sender leaves the emails alone.
 @NotificationTest
 class ConsumerDeadlockIT {
 
@@ -67,11 +67,11 @@ class ConsumerDeadlockIT {
 
     @Test
     void the_outcomes_of_orders_wait_for_their_events() {
-        transaction.executeWithoutResult(_ -> poll("mail", completed(older), completed(newer)));
+        transaction.executeWithoutResult(_ -> poll("email", completed(older), completed(newer)));
 
         interleave(
                 () -> poll("orders", new PaymentAuthorized(newer, 4, now), unchanged(older)),
-                () -> poll("mail", canceled(older), canceled(newer)),
+                () -> poll("email", canceled(older), canceled(newer)),
                 () -> poll("orders", extended(older)));
 
         assertThat(statusesOf("PAYMENT_REMINDER")).containsExactly("WITHDRAWN", "WITHDRAWN");
@@ -82,8 +82,8 @@ class ConsumerDeadlockIT {
     void polls_of_different_partitions_do_not_wait_for_each_other() {
         try (var second = new OpenTransaction(transaction);
                 var first = new OpenTransaction(transaction)) {
-            first.run(() -> poll("mail", completedInPartition(0)));
-            second.run(() -> poll("mail", completedInPartition(1)));
+            first.run(() -> poll("email", completedInPartition(0)));
+            second.run(() -> poll("email", completedInPartition(1)));
         }
 
         assertThat(statusesOf("PAYMENT_REMINDER")).hasSize(80);
@@ -91,7 +91,7 @@ class ConsumerDeadlockIT {
 
     @Test
     void the_deletion_of_an_account_waits_for_the_events_of_its_orders() {
-        transaction.executeWithoutResult(_ -> poll("mail", completed(older), completed(newer)));
+        transaction.executeWithoutResult(_ -> poll("email", completed(older), completed(newer)));
 
         interleave(
                 () -> poll("orders", extended(newer)),
@@ -116,8 +116,8 @@ class ConsumerDeadlockIT {
     }
 
     @Test
-    void a_new_address_leaves_the_mails_that_are_locked_for_later() {
-        transaction.executeWithoutResult(_ -> poll("mail", completed(older), completed(newer)));
+    void a_new_address_leaves_the_emails_that_are_locked_for_later() {
+        transaction.executeWithoutResult(_ -> poll("email", completed(older), completed(newer)));
         var confirmed = new AccountState(List.of(), false, false, null);
         var registered =
                 new CustomerRegistered(
@@ -161,7 +161,7 @@ class ConsumerDeadlockIT {
     }
 
     private List<String> statusesOf(String kind) {
-        return jdbc.sql("select status from mail where customer_id = ? and kind = ?")
+        return jdbc.sql("select status from email where customer_id = ? and kind = ?")
                 .params(customer.value(), kind)
                 .query(String.class)
                 .list();

@@ -17,7 +17,7 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.context.DynamicPropertyRegistrar;
 
-/// Stands in for the mail provider and the other services in each [NotificationTest].
+/// Stands in for the email provider and the other services in each [NotificationTest].
 @TestConfiguration(proxyBeanMethods = false)
 public class Neighbours {
 
@@ -40,7 +40,7 @@ public class Neighbours {
     @Bean
     static DynamicPropertyRegistrar addressesOfNeighbours() {
         return properties -> {
-            properties.add("winemall.mail.ses.endpoint", SES::uri);
+            properties.add("winemall.email.ses.endpoint", SES::uri);
             properties.add(ADDRESS_OF.formatted("order-service"), SERVICES::orderServiceUrl);
             for (var service :
                     List.of(

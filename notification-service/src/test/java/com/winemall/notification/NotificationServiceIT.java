@@ -63,15 +63,15 @@ import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
-import com.winemall.notification.content.AccountMail;
+import com.winemall.notification.content.AccountEmail;
 import com.winemall.notification.customer.ConsentRenewalJob;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailPriority;
-import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailPriority;
+import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.provider.ses.SesServer.Answer;
-import com.winemall.notification.sending.MailSending;
+import com.winemall.notification.sending.EmailSending;
 import com.winemall.notification.webhook.Receiver;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.secret.LinkTokenCipher;
@@ -128,7 +128,7 @@ class NotificationServiceIT {
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
-    private final MailSending sending;
+    private final EmailSending sending;
     private final Environment service;
 
     /// Each test has a customer of its own, whom nothing else is sent to.
@@ -139,7 +139,7 @@ class NotificationServiceIT {
     private final String admin = admin(customer);
 
     NotificationServiceIT(
-            @LocalServerPort int port, JdbcClient jdbc, Environment service, MailSending sending) {
+            @LocalServerPort int port, JdbcClient jdbc, Environment service, EmailSending sending) {
         this.sending = sending;
         this.jdbc = jdbc;
         this.service = service;
@@ -150,7 +150,7 @@ class NotificationServiceIT {
     @Test
     void messages_of_other_versions_are_handled() {
         assertThat(heard(Topics.USER_EVENTS, "customer")).isEmpty();
-        assertThat(heard(Topics.ORDER_OUTCOMES, "mail")).isEmpty();
+        assertThat(heard(Topics.ORDER_OUTCOMES, "email")).isEmpty();
         assertThat(heard(Topics.ORDER_EVENTS, "orders")).isEmpty();
         assertThat(heard(Topics.PRODUCT_EVENTS, "restock")).isEmpty();
         assertThat(heard(Topics.PRODUCT_EVENTS, "staff")).isEmpty();
@@ -166,14 +166,14 @@ class NotificationServiceIT {
     void a_payment_is_confirmed_even_if_the_hand_over_was_reported_first() {
         USERS.send(registered("Jane", "en"));
         ORDERS.send(new OrderEvent.OrderCollected(order, 7, customer, DUE));
-        awaitMail();
+        awaitEmail();
 
         ORDERS.send(
                 new OrderEvent.OrderPaid(order, 5, customer, 1, 1_000, DUE, purchase(1, 1_000)));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
         assertThat(
-                        jdbc.sql("select kind from mail where cause = :order")
+                        jdbc.sql("select kind from email where cause = :order")
                                 .param("order", order.toString())
                                 .query(String.class)
                                 .list())
@@ -181,26 +181,26 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_korean_customer_gets_a_mail_about_an_accepted_order() {
+    void a_korean_customer_gets_an_email_about_an_accepted_order() {
         USERS.send(registered("김하늘", "ko"));
 
         OUTCOMES.send(completed(order));
 
-        var mail = awaitMail();
-        assertThat(mail.from()).isEqualTo("Test Cellar <no-reply@winemall.example>");
-        assertThat(mail.subject()).isEqualTo("[Test Cellar] 주문하신 와인을 확보했습니다. 결제를 완료해 주세요.");
-        assertThat(mail.text())
+        var email = awaitEmail();
+        assertThat(email.from()).isEqualTo("Test Cellar <no-reply@winemall.example>");
+        assertThat(email.subject()).isEqualTo("[Test Cellar] 주문하신 와인을 확보했습니다. 결제를 완료해 주세요.");
+        assertThat(email.text())
                 .contains("김하늘 고객님, 안녕하세요.")
                 .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)")
                 .contains("결제하러 가기: https://shop.winemall.test/orders/" + order)
                 .contains("- 바롤로 2019, 90,000원 x 2병 = 180,000원")
                 .contains("주문 당시 합계: 170,000원");
-        assertThat(mail.html()).contains("김하늘 고객님, 안녕하세요.", "170,000원");
+        assertThat(email.html()).contains("김하늘 고객님, 안녕하세요.", "170,000원");
         var listed = awaitListed(order, "SENT");
         assertThat(listed.at("/kind").asString()).isEqualTo("PAYMENT_REQUEST");
         assertThat(listed.at("/recipient").asString()).isEqualTo(address);
         assertThat(listed.at("/language").asString()).isEqualTo("ko");
-        assertThat(listed.at("/subject").asString()).isEqualTo(mail.subject());
+        assertThat(listed.at("/subject").asString()).isEqualTo(email.subject());
         assertThat(listed.at("/attempts").asInt()).isEqualTo(1);
         assertThat(listed.at("/cause").asString()).isEqualTo(order.toString());
         assertThat(Instant.parse(listed.at("/sentAt").asString()))
@@ -209,15 +209,15 @@ class NotificationServiceIT {
     }
 
     @Test
-    void an_english_customer_gets_a_mail_about_an_accepted_order() {
+    void an_english_customer_gets_an_email_about_an_accepted_order() {
         USERS.send(registered("Jane", "en"));
 
         OUTCOMES.send(completed(order));
 
-        var mail = awaitMail();
-        assertThat(mail.subject())
+        var email = awaitEmail();
+        assertThat(email.subject())
                 .isEqualTo("[Test Cellar] Your wines are reserved. Please complete your payment.");
-        assertThat(mail.text())
+        assertThat(email.text())
                 .contains("Dear Jane,")
                 .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
                 .contains("- 바롤로 2019, ₩90,000 x 2 = ₩180,000")
@@ -235,7 +235,7 @@ class NotificationServiceIT {
                         List.of(new Shortage(newProduct(), LocalizedText.of("바롤로 2019"), 3, 1)),
                         null));
 
-        assertThat(awaitMail().text())
+        assertThat(awaitEmail().text())
                 .contains(
                         locale.equals("ko")
                                 ? "- 바롤로 2019: 주문하신 수량 3개, 구매 가능 수량 1개"
@@ -252,13 +252,13 @@ class NotificationServiceIT {
 
         OUTCOMES.send(canceled(reason, List.of(), PromoCodeProblem.EXPIRED));
 
-        var mail = awaitMail();
-        assertThat(mail.subject()).isEqualTo("[Test Cellar] Your order has been cancelled");
-        assertThat(mail.text()).contains("The promo code has expired.");
+        var email = awaitEmail();
+        assertThat(email.subject()).isEqualTo("[Test Cellar] Your order has been cancelled");
+        assertThat(email.text()).contains("The promo code has expired.");
     }
 
     @Test
-    void each_correction_of_a_shipment_is_a_mail_once() {
+    void each_correction_of_a_shipment_is_an_email_once() {
         USERS.send(registered("Jane", "en"));
         var first =
                 new OrderShipped(
@@ -285,27 +285,27 @@ class NotificationServiceIT {
             ORDERS.send(event);
         }
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(2);
-        assertThat(SES.mailsTo(address))
-                .extracting(mail -> mail.text().contains("KP-2"))
+        assertThat(SES.emailsTo(address))
+                .extracting(email -> email.text().contains("KP-2"))
                 .containsExactlyInAnyOrder(true, false);
     }
 
     @Test
-    void each_parcel_has_its_number_and_its_link_in_the_mail() {
+    void each_parcel_has_its_number_and_its_link_in_the_email() {
         USERS.send(registered("Jane", "en"));
         var parcels =
                 List.of(new Parcel("1", "https://carrier.test/?a=b&n=1"), new Parcel("2", null));
 
         ORDERS.send(new OrderShipped(order, 6, customer, "CJ", DUE, false, parcels, List.of()));
 
-        var mail = awaitMail();
-        assertThat(mail.text())
+        var email = awaitEmail();
+        assertThat(email.text())
                 .contains(
                         "in 2 parcels",
                         "Tracking number: 1\nTrack parcel: https://carrier.test/?a=b&n=1\nTracking number: 2\n");
-        assertThat(mail.html()).containsOnlyOnce("href=\"https://carrier.test/").contains(">2<");
+        assertThat(email.html()).containsOnlyOnce("href=\"https://carrier.test/").contains(">2<");
     }
 
     @Test
@@ -323,14 +323,14 @@ class NotificationServiceIT {
                         LocalizedText.of("Cellar"),
                         LocalizedText.of("Seoul")));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 1);
-        assertThat(SES.mailsTo(address).getFirst().text())
+        sending.await().until(() -> SES.emailsTo(address).size() == 1);
+        assertThat(SES.emailsTo(address).getFirst().text())
                 .contains("Pick up at: Cellar, Seoul")
                 .doesNotContain("Deliver to");
     }
 
     @Test
-    void each_change_of_the_address_is_a_mail_once() {
+    void each_change_of_the_address_is_an_email_once() {
         USERS.send(registered("Jane", "en"));
         var own =
                 new AddressChanged(
@@ -343,12 +343,12 @@ class NotificationServiceIT {
                                 order, 7, customer, true, DUE, "2 Sejong-daero", null, null))
                 .forEach(ORDERS::send);
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(2);
-        assertThat(SES.mailsTo(address))
+        assertThat(SES.emailsTo(address))
                 .extracting(
-                        mail -> mail.text().contains("We updated"),
-                        mail -> mail.text().contains("Deliver to: 2 Sejong-daero"))
+                        email -> email.text().contains("We updated"),
+                        email -> email.text().contains("Deliver to: 2 Sejong-daero"))
                 .containsExactlyInAnyOrder(tuple(true, true), tuple(false, false));
     }
 
@@ -360,37 +360,37 @@ class NotificationServiceIT {
         ORDERS.send(
                 new OrderReady(
                         order, 6, customer, "012345", text, text, text, collectBy, DUE, false));
-        assertThat(awaitMail().text()).contains("Pick-up code: 012345");
+        assertThat(awaitEmail().text()).contains("Pick-up code: 012345");
         assertThat(awaitListed(order, "PENDING").get("kind").asString())
                 .isEqualTo("PICKUP_REMINDER");
 
         ORDERS.send(new OrderCancelRequested(order, 7, CancelReason.OVERDUE, null, DUE, null));
         OUTCOMES.send(canceled(CancelReason.OVERDUE, List.of(), null));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
-        assertThat(SES.mailsTo(address).getLast().text()).contains("It was not picked up by");
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
+        assertThat(SES.emailsTo(address).getLast().text()).contains("It was not picked up by");
         awaitListed(order, "WITHDRAWN");
     }
 
     @Test
-    void a_store_that_moves_is_named_in_a_mail_and_in_the_reminder(@Autowired JdbcClient database) {
+    void a_store_that_moves_is_named_in_an_email_and_in_the_reminder(@Autowired JdbcClient database) {
         USERS.send(registered("Jane", "en"));
         var text = LocalizedText.of("Seoul");
         var collectBy = TestClock.now().plus(Duration.ofDays(14));
         ORDERS.send(
                 new OrderReady(
                         order, 6, customer, "111111", text, text, text, collectBy, DUE, false));
-        awaitMail();
+        awaitEmail();
 
         ORDERS.send(
                 new OrderEvent.StoreMoved(
                         order, 7, customer, text, LocalizedText.of("2 Eulji-ro"), text, DUE));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
-        assertThat(SES.mailsTo(address).getLast().text()).contains("Address: 2 Eulji-ro");
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
+        assertThat(SES.emailsTo(address).getLast().text()).contains("Address: 2 Eulji-ro");
         assertThat(
                         database.sql(
-                                        "select facts::text from mail where cause = ? and status = 'PENDING'")
+                                        "select facts::text from email where cause = ? and status = 'PENDING'")
                                 .param(order + "/pickup")
                                 .query(String.class)
                                 .single())
@@ -406,20 +406,20 @@ class NotificationServiceIT {
         ORDERS.send(
                 new OrderReady(
                         order, 6, customer, "111111", text, text, text, collectBy, DUE, false));
-        awaitMail();
+        awaitEmail();
 
         ORDERS.send(new OrderEvent.ReadinessWithdrawn(order, 7, customer, DUE));
         ORDERS.send(
                 new OrderReady(
                         order, 8, customer, "222222", text, text, text, collectBy, DUE, false));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 3);
-        assertThat(SES.mailsTo(address))
-                .anyMatch(mail -> mail.text().contains("no longer valid"))
-                .anyMatch(mail -> mail.text().contains("222222"));
+        sending.await().until(() -> SES.emailsTo(address).size() == 3);
+        assertThat(SES.emailsTo(address))
+                .anyMatch(email -> email.text().contains("no longer valid"))
+                .anyMatch(email -> email.text().contains("222222"));
         assertThat(
                         database.sql(
-                                        "select facts ->> 'code' from mail where cause = ? and status = 'PENDING'")
+                                        "select facts ->> 'code' from email where cause = ? and status = 'PENDING'")
                                 .param(order + "/pickup")
                                 .query(String.class)
                                 .list())
@@ -427,7 +427,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void each_withdrawal_and_its_refusal_is_a_mail_once() {
+    void each_withdrawal_and_its_refusal_is_an_email_once() {
         USERS.send(registered("Jane", "en"));
         var line = new PricedLine(newProduct(), LocalizedText.of("Barolo"), 20_000, 1);
         var first = new OrderEvent.WithdrawalRequested(order, 6, customer, line, DUE, null);
@@ -442,15 +442,15 @@ class NotificationServiceIT {
 
         sending.await()
                 .until(() ->
-                        SES.mailsTo(address).stream()
-                                .anyMatch(mail -> mail.text().contains("It was opened.")));
+                        SES.emailsTo(address).stream()
+                                .anyMatch(email -> email.text().contains("It was opened.")));
         assertThat(list("?orderId=" + order).findValuesAsString("kind"))
                 .containsExactlyInAnyOrder(
                         "WITHDRAWAL_CONFIRMED", "WITHDRAWAL_CONFIRMED", "WITHDRAWAL_ENDED");
     }
 
     @Test
-    void more_time_to_collect_is_a_mail_and_moves_the_deadline_in_later_mails() {
+    void more_time_to_collect_is_an_email_and_moves_the_deadline_in_later_emails() {
         USERS.send(registered("Jane", "en"));
         var text = LocalizedText.of("Seoul", "서울");
         var collectBy = TestClock.now().plus(Duration.ofDays(14)).truncatedTo(ChronoUnit.MICROS);
@@ -458,22 +458,22 @@ class NotificationServiceIT {
         ORDERS.send(
                 new OrderReady(
                         order, 6, customer, "012345", text, text, text, collectBy, DUE, false));
-        awaitMail();
+        awaitEmail();
 
         ORDERS.send(
                 new OrderReady(order, 7, customer, "012345", text, text, text, later, DUE, true));
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
         OUTCOMES.send(canceled(CancelReason.OVERDUE, List.of(), null));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 3);
-        assertThat(SES.mailsTo(address).get(1).text())
+        sending.await().until(() -> SES.emailsTo(address).size() == 3);
+        assertThat(SES.emailsTo(address).get(1).text())
                 .contains("extended your pick-up deadline", "5 March 2096");
-        assertThat(SES.mailsTo(address).get(2).text())
+        assertThat(SES.emailsTo(address).get(2).text())
                 .contains("was not picked up by Monday, 5 March 2096");
     }
 
     @Test
-    void the_mail_about_a_cancellation_has_the_words_for_the_customer_and_not_the_note() {
+    void the_email_about_a_cancellation_has_the_words_for_the_customer_and_not_the_note() {
         USERS.send(registered("Jane", "en"));
 
         OUTCOMES.send(
@@ -489,11 +489,11 @@ class NotificationServiceIT {
                         "Please call us.",
                         null));
 
-        assertThat(awaitMail().text()).contains("Please call us.").doesNotContain("fraud");
+        assertThat(awaitEmail().text()).contains("Please call us.").doesNotContain("fraud");
     }
 
     @Test
-    void staff_who_want_it_get_one_mail_for_each_paid_order() {
+    void staff_who_want_it_get_one_email_for_each_paid_order() {
         USERS.send(registered("Jane", "en"));
         var cellar = "cellar-" + address;
         setRecipients("[\"no address\"]").isBadRequest();
@@ -510,16 +510,16 @@ class NotificationServiceIT {
         ORDERS.send(paid);
         ORDERS.sendAfter(paid, paidBefore);
         sending.await()
-                .until(() -> !SES.mailsTo(cellar).isEmpty() && SES.mailsTo(address).size() == 2);
+                .until(() -> !SES.emailsTo(cellar).isEmpty() && SES.emailsTo(address).size() == 2);
         setRecipients("[]").isOk();
         ORDERS.send(
                 new OrderEvent.OrderPaid(
                         newOrder(), 5, customer, 1, 1_000, TestClock.now(), purchase(1, 1_000)));
-        sending.await().until(() -> SES.mailsTo(address).size() == 3);
+        sending.await().until(() -> SES.emailsTo(address).size() == 3);
 
-        assertThat(SES.mailsTo(cellar).getFirst().text()).contains(order.number());
+        assertThat(SES.emailsTo(cellar).getFirst().text()).contains(order.number());
         assertThat(
-                        jdbc.sql("select count(*) from mail where kind = 'NEW_ORDER'")
+                        jdbc.sql("select count(*) from email where kind = 'NEW_ORDER'")
                                 .query(Long.class)
                                 .single())
                 .isEqualTo(1);
@@ -531,9 +531,9 @@ class NotificationServiceIT {
         awaitVersion(1);
         LINKS.send(new LinkRequest.PasskeyAdded(customer, 1, TestClock.now()));
 
-        sending.await().until(() -> !SES.mailsTo(address).isEmpty());
+        sending.await().until(() -> !SES.emailsTo(address).isEmpty());
 
-        assertThat(SES.mailsTo(address).getFirst().subject())
+        assertThat(SES.emailsTo(address).getFirst().subject())
                 .endsWith("A passkey was added to your account");
     }
 
@@ -542,14 +542,14 @@ class NotificationServiceIT {
         var contact = new Contact(address, "Jane", "en");
         USERS.send(registered("Jane", "en"));
         USERS.send(new CustomerLeft(customer, 2, TestClock.now(), contact, true));
-        sending.await().until(() -> !SES.mailsTo(address).isEmpty());
-        var stored = jdbc.sql("select id from mail where address = ?").param(address);
+        sending.await().until(() -> !SES.emailsTo(address).isEmpty());
+        var stored = jdbc.sql("select id from email where address = ?").param(address);
         var sent = stored.query(String.class).single();
 
         USERS.send(new CustomerLeft(customer, 3, TestClock.now(), contact, true));
         awaitVersion(3);
 
-        assertThat(SES.mailsTo(address).getFirst().subject())
+        assertThat(SES.emailsTo(address).getFirst().subject())
                 .endsWith("Your account has been deleted");
         assertThat(stored.query(String.class).list()).containsExactly(sent);
     }
@@ -560,14 +560,14 @@ class NotificationServiceIT {
                 new LinkRequest.AccountClaimRequested(
                         customer, 1, address, "en", SEALED, true, TestClock.now()));
 
-        sending.await().until(() -> !SES.mailsTo(address).isEmpty());
+        sending.await().until(() -> !SES.emailsTo(address).isEmpty());
 
-        assertThat(SES.mailsTo(address).getFirst().text())
+        assertThat(SES.emailsTo(address).getFirst().text())
                 .contains("/claim?token=")
                 .doesNotContain(SEALED);
-        var priority = jdbc.sql("select priority from mail where address = ?").param(address);
+        var priority = jdbc.sql("select priority from email where address = ?").param(address);
         assertThat(priority.query(Integer.class).single())
-                .isEqualTo(MailPriority.ANNOUNCEMENT.rank);
+                .isEqualTo(EmailPriority.ANNOUNCEMENT.rank);
     }
 
     @Test
@@ -584,10 +584,10 @@ class NotificationServiceIT {
                 new LinkRequest.PasswordResetRequested(
                         other, 1, "other." + address, "en", SEALED, TestClock.now()));
 
-        sending.await().until(() -> !SES.mailsTo("other." + address).isEmpty());
+        sending.await().until(() -> !SES.emailsTo("other." + address).isEmpty());
 
         assertThat(
-                        jdbc.sql("select count(*) from mail where address = ?")
+                        jdbc.sql("select count(*) from email where address = ?")
                                 .param(address)
                                 .query(Long.class)
                                 .single())
@@ -595,7 +595,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_message_that_is_older_than_the_mails_that_are_kept_writes_none() {
+    void a_message_that_is_older_than_the_emails_that_are_kept_writes_none() {
         var old = completed(newOrder());
         var sentAt = TestClock.now().minus(Duration.ofDays(181)).toString();
         USERS.send(registered("Jane", "en"));
@@ -606,9 +606,9 @@ class NotificationServiceIT {
                 Map.of("ce_id", "old", "ce_type", "OrderCompleted", "ce_time", sentAt));
         OUTCOMES.sendAfter(old, completed(order));
 
-        assertThat(awaitMail().text()).contains(order.number());
+        assertThat(awaitEmail().text()).contains(order.number());
         assertThat(
-                        jdbc.sql("select count(*) from mail where cause = ?")
+                        jdbc.sql("select count(*) from email where cause = ?")
                                 .param(old.key())
                                 .query(Long.class)
                                 .single())
@@ -696,9 +696,9 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_test_mail_is_sent_like_any_other_and_the_checklist_learns_of_it() {
+    void a_test_email_is_sent_like_any_other_and_the_checklist_learns_of_it() {
         http.post()
-                .uri("/api/opening/mail")
+                .uri("/api/opening/email")
                 .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin)
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(Map.of("address", address, "language", "EN"))
@@ -706,35 +706,35 @@ class NotificationServiceIT {
                 .expectStatus()
                 .isAccepted();
 
-        assertThat(awaitMail().subject()).isEqualTo("[Test Cellar] Your test email has arrived");
-        await().until(() -> get("/api/opening/mail").at("/last/status").asString().equals("SENT"));
-        var test = get("/api/opening/mail");
+        assertThat(awaitEmail().subject()).isEqualTo("[Test Cellar] Your test email has arrived");
+        await().until(() -> get("/api/opening/email").at("/last/status").asString().equals("SENT"));
+        var test = get("/api/opening/email");
         assertThat(test.at("/last/recipient").asString()).isEqualTo(address);
         assertThat(test.at("/provider").asString()).isEqualTo("SIMULATOR");
         assertThat(test.at("/bounced").asBoolean()).isFalse();
     }
 
     @Test
-    void an_outcome_delivered_again_is_one_mail() {
+    void an_outcome_delivered_again_is_one_email() {
         var other = newOrder();
         USERS.send(registered("Jane", "en"));
         OUTCOMES.send("same", completed(order));
         OUTCOMES.send("same", completed(order));
-        awaitMail();
+        awaitEmail();
 
         OUTCOMES.send("same", completed(order));
         OUTCOMES.send(completed(other));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(1);
-        assertThat(SES.mailsTo(address))
-                .extracting(mail -> mail.text().contains(order.toString()))
+        assertThat(SES.emailsTo(address))
+                .extracting(email -> email.text().contains(order.toString()))
                 .containsExactlyInAnyOrder(true, false);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ko", "en"})
-    void a_customer_gets_one_mail_for_each_coupon_from_the_waitlist(String locale) {
+    void a_customer_gets_one_email_for_each_coupon_from_the_waitlist(String locale) {
         var campaign = new CampaignId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", locale));
 
@@ -744,25 +744,25 @@ class NotificationServiceIT {
         COUPONS.send(assigned(campaign, 11, "11AB-34CD-56EF-78GH", false));
         COUPONS.send(assigned(campaign, 13, "21AB-34CD-56EF-78GH", true));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
-        assertThat(SES.mailsTo(address).stream().map(SesServer.Request::text))
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
+        assertThat(SES.emailsTo(address).stream().map(SesServer.Request::text))
                 .anyMatch(text -> text.contains("01AB-34CD-56EF-78GH"))
                 .anyMatch(text -> text.contains("21AB-34CD-56EF-78GH"))
                 .noneMatch(text -> text.contains("11AB-34CD-56EF-78GH"));
-        assertThat(SES.mailsTo(address).getFirst().subject())
+        assertThat(SES.emailsTo(address).getFirst().subject())
                 .isEqualTo(
                         locale.equals("ko")
                                 ? "[Test Cellar] 쿠폰이 도착했습니다: Spring"
                                 : "[Test Cellar] Your coupon is here: Spring");
         await().untilAsserted(() ->
                 assertThat(list(byRecipient("&status=SENT")).at("/content").valueStream())
-                        .extracting(mail -> mail.at("/cause").asString())
+                        .extracting(email -> email.at("/cause").asString())
                         .containsExactlyInAnyOrder(
                                 campaign + "/coupon/9", campaign + "/coupon/13"));
     }
 
     @Test
-    void a_mail_waits_for_the_customers_address() {
+    void an_email_waits_for_the_customers_address() {
         OUTCOMES.send(completed(order));
         var waiting = awaitListed(order, "WAITING_FOR_ADDRESS");
         assertThat(waiting.has("recipient")).isFalse();
@@ -771,12 +771,12 @@ class NotificationServiceIT {
 
         USERS.send(registered("Jane", "en"));
 
-        assertThat(awaitMail().text()).contains("Dear Jane,");
+        assertThat(awaitEmail().text()).contains("Dear Jane,");
         awaitListed(order, "SENT");
     }
 
     @Test
-    void a_customer_who_has_left_gets_no_mails() {
+    void a_customer_who_has_left_gets_no_emails() {
         OUTCOMES.send(completed(order));
         awaitListed(order, "WAITING_FOR_ADDRESS");
 
@@ -799,7 +799,7 @@ class NotificationServiceIT {
         USERS.send(changed(1, false, given));
         USERS.send(changed(2, false, given));
 
-        assertThat(awaitMail().text())
+        assertThat(awaitEmail().text())
                 .contains("You have agreed to receive marketing emails from Test Cellar")
                 .contains("/api/marketing/unsubscribe?token=token-of-jane");
 
@@ -809,8 +809,8 @@ class NotificationServiceIT {
                         false,
                         new MarketingDecision(false, TestClock.now(), false, "token-of-jane")));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
-        assertThat(mailsOfCustomer()).containsExactly("CONSENT_GIVEN", "CONSENT_WITHDRAWN");
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
+        assertThat(emailsOfCustomer()).containsExactly("CONSENT_GIVEN", "CONSENT_WITHDRAWN");
     }
 
     @Test
@@ -829,23 +829,23 @@ class NotificationServiceIT {
                         true,
                         new MarketingDecision(true, consentAt.toInstant(), true, "imported")));
         awaitVersion(1);
-        renewals.writeDueMails();
-        assertThat(mailsOfCustomer()).isEmpty();
+        renewals.writeDueEmails();
+        assertThat(emailsOfCustomer()).isEmpty();
 
         TestClock.RUNNING.advance(Duration.ofHours(1));
-        renewals.writeDueMails();
+        renewals.writeDueEmails();
 
-        assertThat(awaitMail().text())
+        assertThat(awaitEmail().text())
                 .contains(
                         consentAt.format(
                                 DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH)),
                         "/api/marketing/unsubscribe?token=imported")
                 .contains("/claim?customer=" + customer);
-        assertThat(mailsOfCustomer()).containsExactly("CONSENT_RENEWAL");
+        assertThat(emailsOfCustomer()).containsExactly("CONSENT_RENEWAL");
     }
 
     @Test
-    void a_mail_that_needs_a_consent_is_withdrawn_without_one(@Autowired MailRepository mails) {
+    void an_email_that_needs_a_consent_is_withdrawn_without_one(@Autowired EmailRepository emails) {
         USERS.send(registered("Jane", "en"));
         await().until(() ->
                 jdbc.sql("select id from customer where id = ?")
@@ -855,18 +855,18 @@ class NotificationServiceIT {
                                 .size()
                         == 1);
 
-        mails.write(
+        emails.write(
                 List.of(
-                        new Mail(
-                                mails.newId(),
+                        new Email(
+                                emails.newId(),
                                 order.toString(),
                                 null,
                                 new Addressee.Customer(customer),
-                                new AccountMail.ConsentRenewal(DUE))));
+                                new AccountEmail.ConsentRenewal(DUE))));
 
         await().untilAsserted(() ->
                 assertThat(
-                                jdbc.sql("select status from mail where customer_id = ?")
+                                jdbc.sql("select status from email where customer_id = ?")
                                         .param(customer.value())
                                         .query(String.class)
                                         .single())
@@ -893,8 +893,8 @@ class NotificationServiceIT {
                         .single());
     }
 
-    private List<String> mailsOfCustomer() {
-        return jdbc.sql("select kind from mail where customer_id = ? order by id")
+    private List<String> emailsOfCustomer() {
+        return jdbc.sql("select kind from email where customer_id = ? order by id")
                 .param(customer.value())
                 .query((row, _) -> row.getString("kind"))
                 .list();
@@ -915,22 +915,22 @@ class NotificationServiceIT {
         OUTCOMES.send(completed(order));
 
         awaitListed(order, "SENT");
-        assertThat(SES.mailsTo(address))
-                .extracting(mail -> mail.text())
+        assertThat(SES.emailsTo(address))
+                .extracting(email -> email.text())
                 .anyMatch(it -> it.contains("Dear Newest Name,") && it.contains("Please pay by"));
     }
 
     @Test
-    void a_new_vip_gets_one_mail() {
+    void a_new_vip_gets_one_email() {
         USERS.send(registered("Jane", "en"));
 
         USERS.send("same", new CustomerBecameVip(customer, 2, order, TestClock.now()));
         USERS.send("same", new CustomerBecameVip(customer, 2, order, TestClock.now()));
         OUTCOMES.send(completed(order));
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
-        assertThat(SES.mailsTo(address))
-                .extracting(mail -> mail.subject())
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
+        assertThat(SES.emailsTo(address))
+                .extracting(email -> email.subject())
                 .containsOnlyOnce("[Test Cellar] You are now a VIP member");
     }
 
@@ -945,18 +945,18 @@ class NotificationServiceIT {
         LINKS.send("same", request);
 
         sending.await()
-                .until(() -> !SES.mailsTo(address).isEmpty() && !SES.mailsTo(previous).isEmpty());
-        assertThat(SES.mailsTo(address))
+                .until(() -> !SES.emailsTo(address).isEmpty() && !SES.emailsTo(previous).isEmpty());
+        assertThat(SES.emailsTo(address))
                 .singleElement()
-                .satisfies(mail -> assertThat(mail.text()).contains("/confirm?token=one-time\n"));
+                .satisfies(email -> assertThat(email.text()).contains("/confirm?token=one-time\n"));
         assertThat(StoredText.tablesWith("one-time", jdbc)).isEmpty();
-        assertThat(SES.mailsTo(previous))
-                .extracting(mail -> mail.subject())
+        assertThat(SES.emailsTo(previous))
+                .extracting(email -> email.subject())
                 .containsExactly("[Test Cellar] Your email address is about to change");
     }
 
     @Test
-    void a_customer_of_an_allocation_gets_each_mail_once_and_no_reminder_after_the_end() {
+    void a_customer_of_an_allocation_gets_each_email_once_and_no_reminder_after_the_end() {
         var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
         var now = TestClock.now();
         var end = Instant.parse("2099-12-04T09:00:00Z");
@@ -1053,17 +1053,17 @@ class NotificationServiceIT {
         NOTICES.send(new SaleNotice.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
         NOTICES.send(new SaleNotice.AllocationRequestNotGranted(event, customer, 5, "Spring", now, null));
 
-        sending.await().until(() -> SES.mailsTo(address).size() >= 5);
-        assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
+        sending.await().until(() -> SES.emailsTo(address).size() >= 5);
+        assertThat(SES.emailsTo(address).stream().map(SesServer.Request::subject))
                 .containsExactlyInAnyOrder(
                         "[Test Cellar] 3 bottles are reserved for you: Spring",
                         "[Test Cellar] You can request bottles: Spring",
                         "[Test Cellar] Reminder: 1 bottle is still reserved for you: Spring",
                         "[Test Cellar] Our offer has been withdrawn: Spring",
                         "[Test Cellar] We could not fulfil your request: Spring");
-        assertThat(SES.mailsTo(address))
-                .anySatisfy(mail ->
-                        assertThat(mail.text())
+        assertThat(SES.emailsTo(address))
+                .anySatisfy(email ->
+                        assertThat(email.text())
                                 .contains(
                                         "Reserved until: Friday, 4 December 2099, 18:00",
                                         "/allocations\n"));
@@ -1076,7 +1076,7 @@ class NotificationServiceIT {
         USERS.send(registered("Jane", "en"));
         NOTICES.send(new WaitlistClosed(event, customer, 7, "Noon", DUE, null));
         NOTICES.send(new SaleCancelled(cancelledSale, customer, 0, "Night", "Corked.", DUE, null));
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
 
         NOTICES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, DUE, null));
         NOTICES.send(new WaitlistJoined(cancelledSale, customer, 3, "Night", 5, DUE, null));
@@ -1084,15 +1084,15 @@ class NotificationServiceIT {
 
         sending.await()
                 .until(() ->
-                        SES.mailsTo(address).stream()
-                                .anyMatch(mail -> mail.subject().endsWith("Evening")));
+                        SES.emailsTo(address).stream()
+                                .anyMatch(email -> email.subject().endsWith("Evening")));
         assertThat(list("?status=WITHDRAWN&recipient=" + address).at("/page/totalElements").asInt())
                 .isEqualTo(2);
-        assertThat(SES.mailsTo(address)).hasSize(3);
+        assertThat(SES.emailsTo(address)).hasSize(3);
     }
 
     @Test
-    void a_customer_gets_one_mail_when_joining_a_waitlist_and_one_when_it_closes() {
+    void a_customer_gets_one_email_when_joining_a_waitlist_and_one_when_it_closes() {
         var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
         var campaign = new CampaignId(UuidCreator.getTimeOrderedEpoch());
         var now = TestClock.now();
@@ -1109,15 +1109,15 @@ class NotificationServiceIT {
         COUPONS.send(new CouponWaitlisted(campaign, customer, 8, 9, "Spring", now));
         COUPONS.send(new CouponWaitlisted(campaign, customer, 9, 8, null, now));
         COUPONS.send(new CouponWaitlistLeft(campaign, customer, 10, "Spring", false, now));
-        sending.await().until(() -> SES.mailsTo(address).size() >= 3);
+        sending.await().until(() -> SES.emailsTo(address).size() >= 3);
         NOTICES.send(new WaitlistClosed(event, customer, 7, "Noon", now, null));
         COUPONS.send(new CouponWaitlistLeft(campaign, customer, 11, "Spring", true, now));
-        sending.await().until(() -> SES.mailsTo(address).size() >= 5);
+        sending.await().until(() -> SES.emailsTo(address).size() >= 5);
         NOTICES.send(new SaleCancelled(event, customer, 0, "Noon", "Corked.", now, null));
         NOTICES.send(new SaleCancelled(event, customer, 0, "Noon", "Corked.", now, null));
 
-        sending.await().until(() -> SES.mailsTo(address).size() >= 6);
-        assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
+        sending.await().until(() -> SES.emailsTo(address).size() >= 6);
+        assertThat(SES.emailsTo(address).stream().map(SesServer.Request::subject))
                 .containsExactlyInAnyOrder(
                         "[Test Cellar] Sale cancelled: Noon",
                         "[Test Cellar] You are on the waitlist: Barolo",
@@ -1128,38 +1128,38 @@ class NotificationServiceIT {
     }
 
     @Test
-    void other_outcomes_lead_to_no_mail() {
-        try (var dead = TestTopic.openDeadLetters(Topics.ORDER_OUTCOMES, "mail")) {
+    void other_outcomes_lead_to_no_email() {
+        try (var dead = TestTopic.openDeadLetters(Topics.ORDER_OUTCOMES, "email")) {
             USERS.send(registered("Jane", "en"));
 
             OUTCOMES.send(new OrderStockCommitted(order, 4, customer));
             OUTCOMES.send(canceled(CancelReason.OPERATOR, List.of(), null));
 
-            awaitMail();
+            awaitEmail();
             assertThat(SES.requestsTo(address)).hasSize(1);
             assertThat(dead.records()).noneMatch(email -> order.toString().equals(email.key()));
         }
     }
 
     @Test
-    void a_mail_that_ses_throttles_is_sent_later() {
+    void an_email_that_ses_throttles_is_sent_later() {
         USERS.send(registered("Jane", "en"));
         SES.plan(address, Answer.THROTTLE, Answer.BREAK);
 
         OUTCOMES.send(completed(order));
         await().until(() -> {
             TestClock.RUNNING.advance(Duration.ofSeconds(1));
-            return !SES.mailsTo(address).isEmpty();
+            return !SES.emailsTo(address).isEmpty();
         });
 
         var sent = awaitListed(order, "SENT");
         assertThat(sent.at("/attempts").asInt()).isEqualTo(3);
-        assertThat(SES.mailsTo(address)).hasSize(1);
+        assertThat(SES.emailsTo(address)).hasSize(1);
         assertThat(SES.requestsTo(address)).hasSize(3);
     }
 
     @Test
-    void a_mail_that_ses_may_have_sent_is_sent_again_only_on_request() {
+    void an_email_that_ses_may_have_sent_is_sent_again_only_on_request() {
         USERS.send(registered("Jane", "en"));
         SES.plan(address, new Answer.Drop());
 
@@ -1173,9 +1173,9 @@ class NotificationServiceIT {
         await().untilAsserted(() ->
                 assertThat(text("/actuator/prometheus"))
                         .containsPattern(
-                                "winemall_mail_doubtful_total\\{kind=\"PAYMENT_REQUEST\","
+                                "winemall_email_doubtful_total\\{kind=\"PAYMENT_REQUEST\","
                                         + "[^}]*} 1\\.0")
-                        .containsPattern("winemall_mail_in_doubt\\{[^}]*} 1\\.0"));
+                        .containsPattern("winemall_email_in_doubt\\{[^}]*} 1\\.0"));
         assertThat(SES.requestsTo(address)).hasSize(1);
         assertThat(failingChecks()).isEmpty();
 
@@ -1187,7 +1187,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_mail_ses_rejects_fails_at_once_and_alone() {
+    void an_email_ses_rejects_fails_at_once_and_alone() {
         USERS.send(registered("Jane", "en"));
         var next = newOrder();
         SES.plan(address, Answer.reject(address));
@@ -1204,7 +1204,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void failed_and_sent_mails_can_be_sent_again() {
+    void failed_and_sent_emails_can_be_sent_again() {
         USERS.send(registered("Jane", "en"));
         SES.plan(address, Answer.reject(address));
         OUTCOMES.send(completed(order));
@@ -1214,15 +1214,15 @@ class NotificationServiceIT {
         awaitListed(order, "SENT");
         resend(id, 202).jsonPath("$.id").isEqualTo(id);
         assertThat(get("/api/notifications/" + id + "/text").at("/text").asString())
-                .isEqualTo(SES.mailsTo(address).getFirst().text());
+                .isEqualTo(SES.emailsTo(address).getFirst().text());
 
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
         awaitListed(order, "SENT");
         assertThat(failingChecks()).isEmpty();
     }
 
     @Test
-    void a_mail_under_way_is_not_sent_again() {
+    void an_email_under_way_is_not_sent_again() {
         USERS.send(registered("Jane", "en"));
         var gate = new CountDownLatch(1);
         SES.plan(address, new Answer.AcceptOnce(gate));
@@ -1237,7 +1237,7 @@ class NotificationServiceIT {
     }
 
     @Test
-    void an_unknown_mail_cannot_be_sent_again() {
+    void an_unknown_email_cannot_be_sent_again() {
         resend(UuidCreator.getTimeOrderedEpoch().toString(), 404)
                 .jsonPath("$.code")
                 .isEqualTo("NOT_FOUND");
@@ -1245,12 +1245,12 @@ class NotificationServiceIT {
     }
 
     @Test
-    void mails_are_found_by_recipient_and_status_newest_first_page_by_page() {
+    void emails_are_found_by_recipient_and_status_newest_first_page_by_page() {
         USERS.send(registered("Jane", "en"));
         OUTCOMES.send(completed(order));
         awaitListed(order, "SENT");
         OUTCOMES.send(canceled(CancelReason.OVERDUE, List.of(), null));
-        sending.await().until(() -> SES.mailsTo(address).size() == 2);
+        sending.await().until(() -> SES.emailsTo(address).size() == 2);
         await().until(() -> list(byRecipient("&status=SENT")).at("/content").size() == 2);
 
         var first = list(byRecipient("&page=0&size=1"));
@@ -1282,7 +1282,7 @@ class NotificationServiceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"/api/notifications", "/audit/checks"})
-    void only_administrators_see_mails(String path) {
+    void only_administrators_see_emails(String path) {
         http.get().uri(path).exchange().expectStatus().isUnauthorized();
         http.get()
                 .uri(path)
@@ -1334,11 +1334,11 @@ class NotificationServiceIT {
         ORDERS.send(transfer);
         await().until(this::unsentAboutOrder, List.of("OFFLINE_PAYMENT_REMINDER 012345")::equals);
         USERS.send(registered("Jane", "en"));
-        assertThat(awaitMail().text()).contains("Pick-up code: 012345");
+        assertThat(awaitEmail().text()).contains("Pick-up code: 012345");
         OUTCOMES.send(canceled(CancelReason.PAYMENT_TIMEOUT, List.of(), null));
 
         await().until(this::unsentAboutOrder, List::isEmpty);
-        sending.await().untilAsserted(() -> assertThat(SES.mailsTo(address)).hasSize(2));
+        sending.await().untilAsserted(() -> assertThat(SES.emailsTo(address)).hasSize(2));
     }
 
     @Test
@@ -1359,7 +1359,7 @@ class NotificationServiceIT {
                         order, 4, customer, method, 90_000, due, null, null, now));
 
         await().until(() ->
-                jdbc.sql("select exists (select from mail where cause = ?)")
+                jdbc.sql("select exists (select from email where cause = ?)")
                         .param(order + "/4")
                         .query(Boolean.class)
                         .single());
@@ -1367,14 +1367,14 @@ class NotificationServiceIT {
     }
 
     private List<Long> amountOfReminder() {
-        return jdbc.sql("select (facts ->> 'amount')::bigint from mail where cause = ?")
+        return jdbc.sql("select (facts ->> 'amount')::bigint from email where cause = ?")
                 .param(order.toString())
                 .query(Long.class)
                 .list();
     }
 
     @Test
-    void a_mail_is_shown_as_it_was_sent_until_its_customer_leaves() {
+    void an_email_is_shown_as_it_was_sent_until_its_customer_leaves() {
         USERS.send(registered("Jane", "en"));
         OUTCOMES.send(completed(order));
         var path =
@@ -1385,7 +1385,7 @@ class NotificationServiceIT {
         await().until(
                         () ->
                                 jdbc.sql(
-                                                "select facts ->> 'paymentDueAt' from mail where cause = ? and kind = 'PAYMENT_REQUEST'")
+                                                "select facts ->> 'paymentDueAt' from email where cause = ? and kind = 'PAYMENT_REQUEST'")
                                         .param(order.toString())
                                         .query(String.class)
                                         .single(),
@@ -1393,7 +1393,7 @@ class NotificationServiceIT {
 
         assertThat(get(path).at("/text").asString())
                 .contains("Dear Jane")
-                .isEqualTo(SES.mailsTo(address).getFirst().text());
+                .isEqualTo(SES.emailsTo(address).getFirst().text());
         USERS.send(new CustomerLeft(customer, 9, TestClock.now()));
         await().untilAsserted(() ->
                 assertThat(get(path).at("/text").asString()).doesNotContain("Dear Jane"));
@@ -1402,7 +1402,7 @@ class NotificationServiceIT {
     private List<String> unsentAboutOrder() {
         return jdbc.sql(
                         """
-                        select concat_ws(' ', kind, facts ->> 'code') from mail
+                        select concat_ws(' ', kind, facts ->> 'code') from email
                         where cause = ? and status in ('WAITING_FOR_ADDRESS', 'PENDING')
                         """)
                 .param(order.toString())
@@ -1419,12 +1419,12 @@ class NotificationServiceIT {
         var checks = get("/audit/checks");
 
         assertThat(checks.findValuesAsString("ruleId"))
-                .contains("MAIL_IS_SENT_ONCE", "ANNOUNCEMENT_BEGINS");
+                .contains("EMAIL_IS_SENT_ONCE", "ANNOUNCEMENT_BEGINS");
         assertThat(failingChecks()).isEmpty();
     }
 
     @Test
-    void mails_are_counted_by_result() {
+    void emails_are_counted_by_result() {
         USERS.send(registered("Jane", "en"));
         OUTCOMES.send(completed(order));
         awaitListed(order, "SENT");
@@ -1432,24 +1432,24 @@ class NotificationServiceIT {
         await().untilAsserted(() ->
                 assertThat(text("/actuator/prometheus"))
                         .containsPattern(
-                                "winemall_mail_sent_total\\{kind=\"PAYMENT_REQUEST\","
+                                "winemall_email_sent_total\\{kind=\"PAYMENT_REQUEST\","
                                         + "[^}]*} [1-9]")
-                        .contains("winemall_mail_failed_total{")
-                        .contains("winemall_mail_waiting{kind=\"OUT_OF_STOCK\"")
-                        .contains("winemall_mail_oldest_age_seconds{")
-                        .contains("winemall_mail_without_address{")
-                        .contains("winemall_mail_call_seconds_count"));
+                        .contains("winemall_email_failed_total{")
+                        .contains("winemall_email_waiting{kind=\"OUT_OF_STOCK\"")
+                        .contains("winemall_email_oldest_age_seconds{")
+                        .contains("winemall_email_without_address{")
+                        .contains("winemall_email_call_seconds_count"));
     }
 
-    private SesServer.Request awaitMail() {
-        sending.await().until(() -> !SES.mailsTo(address).isEmpty());
-        return SES.mailsTo(address).getFirst();
+    private SesServer.Request awaitEmail() {
+        sending.await().until(() -> !SES.emailsTo(address).isEmpty());
+        return SES.emailsTo(address).getFirst();
     }
 
     private JsonNode awaitListed(OrderId wanted, String status) {
         var query = "?orderId=" + wanted + "&status=" + status;
         sending.await()
-                .alias("a mail that is " + status)
+                .alias("an email that is " + status)
                 .until(() -> list(query).at("/content").size() == 1);
         return list(query).at("/content/0");
     }
@@ -1515,7 +1515,7 @@ class NotificationServiceIT {
         }
 
         OUTCOMES.send(completed(order));
-        assertThat(awaitMail().to()).isEqualTo(address);
+        assertThat(awaitEmail().to()).isEqualTo(address);
     }
 
     private List<String> failingChecks() {
@@ -1558,11 +1558,11 @@ class NotificationServiceIT {
     }
 
     @Test
-    void order_service_hears_when_the_mail_to_a_winner_has_left() {
+    void order_service_hears_when_the_email_to_a_winner_has_left() {
         try (var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
             OUTCOMES.send(completed(order, true));
             await().until(() ->
-                    jdbc.sql("select count(*) from mail where cause = ? and awaited")
+                    jdbc.sql("select count(*) from email where cause = ? and awaited")
                                     .param(order.toString())
                                     .query(Integer.class)
                                     .single()
@@ -1575,7 +1575,7 @@ class NotificationServiceIT {
 
             var told = (WinnerTold) replies.await(it -> it.key().equals(order.toString()));
             assertThat(told.at()).isAfter(addressKnown);
-            assertThat(SES.mailsTo(address))
+            assertThat(SES.emailsTo(address))
                     .anyMatch(it -> it.subject().contains("a ballot winner"));
         }
     }

@@ -1,8 +1,8 @@
 package com.winemall.notification;
 
 import com.winemall.notification.bounce.TestSns;
-import com.winemall.notification.mail.TestSettings;
-import com.winemall.notification.sending.MailSending;
+import com.winemall.notification.email.TestSettings;
+import com.winemall.notification.sending.EmailSending;
 import com.winemall.test.RunningClock;
 import com.winemall.test.ServiceTest;
 import java.lang.annotation.ElementType;
@@ -17,15 +17,15 @@ import org.springframework.test.context.TestPropertySource;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @ServiceTest
-@Import({RunningClock.class, Neighbours.class, TestSns.Verification.class, MailSending.class})
+@Import({RunningClock.class, Neighbours.class, TestSns.Verification.class, EmailSending.class})
 @TestPropertySource(
         properties = {
             "winemall.shop.url=" + Neighbours.SHOP_URL,
-            "winemall.mail.per-second=50",
-            "winemall.mail.unsubscribe.secret=" + TestSettings.SECRET,
-            "winemall.mail.ses.access-key=key",
-            "winemall.mail.ses.secret-key=secret",
-            "winemall.mail.feedback.topics=" + TestSns.TOPIC,
+            "winemall.email.per-second=50",
+            "winemall.email.unsubscribe.secret=" + TestSettings.SECRET,
+            "winemall.email.ses.access-key=key",
+            "winemall.email.ses.secret-key=secret",
+            "winemall.email.feedback.topics=" + TestSns.TOPIC,
             "winemall.restock.subscribe-out-of-stock=true",
             "winemall.webhooks.private-networks=127.0.0.0/8",
             "winemall.dead-letter-digest.operations-address=ops@example.com"

@@ -14,11 +14,11 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.announcement.AnnouncementCorrectionJob;
-import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.reminder.ReminderJob;
 import com.winemall.notification.reminder.RushGauges;
-import com.winemall.notification.sending.MailSending;
+import com.winemall.notification.sending.EmailSending;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.WineLookup;
 import com.winemall.test.TestClock;
@@ -50,15 +50,15 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reminders of releases and announcements, from the request to the mail provider.
+/// Reminders of releases and announcements, from the request to the email provider.
 @NotificationTest
 class TellingCustomersIT {
 
-    private static final String ADMIN = TestTokens.admin(SomeMails.newCustomer());
+    private static final String ADMIN = TestTokens.admin(SomeEmails.newCustomer());
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
-    private final MailSending sending;
+    private final EmailSending sending;
     private final ReminderJob job;
 
     /// Each test has a release, a wine and a group of its own.
@@ -71,7 +71,7 @@ class TellingCustomersIT {
     private final Instant now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
 
     TellingCustomersIT(
-            @LocalServerPort int port, JdbcClient jdbc, ReminderJob job, MailSending sending) {
+            @LocalServerPort int port, JdbcClient jdbc, ReminderJob job, EmailSending sending) {
         this.sending = sending;
         this.jdbc = jdbc;
         this.job = job;
@@ -157,7 +157,7 @@ class TellingCustomersIT {
         var facts =
                 JsonMapper.shared()
                         .readTree(
-                                jdbc.sql("select facts::text from mail where customer_id = ?")
+                                jdbc.sql("select facts::text from email where customer_id = ?")
                                         .param(customer.value())
                                         .query(String.class)
                                         .single());
@@ -166,7 +166,7 @@ class TellingCustomersIT {
     }
 
     @Test
-    void customers_who_asked_for_a_reminder_or_for_the_wine_get_one_mail_shortly_before() {
+    void customers_who_asked_for_a_reminder_or_for_the_wine_get_one_email_shortly_before() {
         var asked = customer();
         var subscribed = customer();
         var both = customer();
@@ -189,9 +189,9 @@ class TellingCustomersIT {
                 .allSatisfy(it -> assertThat(kindsTo(it)).containsExactly("RELEASE_REMINDER"));
         assertThat(List.of(cancelled, lostAnOrder))
                 .allSatisfy(it -> assertThat(kindsTo(it)).isEmpty());
-        assertThat(mail(both, 1).text())
+        assertThat(email(both, 1).text())
                 .contains("you asked us to remind you", "₩70,000", "/sales/" + release);
-        assertThat(mail(subscribed, 1).text()).contains("Unsubscribe from emails about this wine");
+        assertThat(email(subscribed, 1).text()).contains("Unsubscribe from emails about this wine");
         assertThat(
                         call(GET, "/api/release-reminders", TestTokens.customer(asked), null, 200)
                                 .findValuesAsString("saleId"))
@@ -205,11 +205,11 @@ class TellingCustomersIT {
 
         opensIn(Duration.ofDays(2));
         job.run();
-        assertThat(mail(customer, 1).text()).contains("This release has been rescheduled");
+        assertThat(email(customer, 1).text()).contains("This release has been rescheduled");
         opensIn(Duration.ofDays(1));
         job.run();
 
-        assertThat(mail(customer, 2).subject()).endsWith("New time: Barolo");
+        assertThat(email(customer, 2).subject()).endsWith("New time: Barolo");
         job.run();
         assertThat(kindsTo(customer)).hasSize(2);
     }
@@ -229,7 +229,7 @@ class TellingCustomersIT {
         job.run();
 
         assertThat(kindsTo(asked)).containsExactly("SALE_CANCELLED");
-        assertThat(mail(asked, 1).text())
+        assertThat(email(asked, 1).text())
                 .contains("cancel the sale of Barolo", "The ship is late.");
         assertThat(kindsTo(subscribed)).isEmpty();
         assertThat(
@@ -247,7 +247,7 @@ class TellingCustomersIT {
         SERVICES.sales.remove(release);
         job.run();
 
-        assertThat(mail(asked, 1).subject()).endsWith("Sale cancelled: Barolo");
+        assertThat(email(asked, 1).subject()).endsWith("Sale cancelled: Barolo");
         call(PUT, reminder(), TestTokens.customer(asked), null, 404);
     }
 
@@ -266,15 +266,15 @@ class TellingCustomersIT {
 
         opensIn(Duration.ofDays(2));
         corrections.run();
-        assertThat(mail(told, 2).subject()).endsWith("New time: Barolo");
+        assertThat(email(told, 2).subject()).endsWith("New time: Barolo");
         opensIn(Duration.ofDays(1));
         corrections.run();
         corrections.run();
-        assertThat(mail(told, 3).text()).contains("rescheduled since our last email", "Opens: ");
+        assertThat(email(told, 3).text()).contains("rescheduled since our last email", "Opens: ");
         store(now.plus(Duration.ofDays(1)), "Corked.");
         corrections.run();
 
-        assertThat(mail(told, 4).subject()).endsWith("Sale cancelled: Barolo");
+        assertThat(email(told, 4).subject()).endsWith("Sale cancelled: Barolo");
         assertThat(kindsTo(newcomer)).isEmpty();
     }
 
@@ -300,7 +300,7 @@ class TellingCustomersIT {
                                 .query(Integer.class)
                                 .single())
                 .isOne();
-        assertThat(mail(told, 2).subject()).endsWith("New time: Barolo");
+        assertThat(email(told, 2).subject()).endsWith("New time: Barolo");
     }
 
     @Test
@@ -313,7 +313,7 @@ class TellingCustomersIT {
 
         var preview = call(GET, path + "/preview?language=KO", ADMIN, null, 200);
         http.get()
-                .uri(path + "/mail?language=EN")
+                .uri(path + "/email?language=EN")
                 .header(HttpHeaders.AUTHORIZATION, "Bearer " + ADMIN)
                 .accept(MediaType.TEXT_HTML, MediaType.ALL)
                 .exchange()
@@ -329,7 +329,7 @@ class TellingCustomersIT {
                 ADMIN,
                 "{\"address\":\"%s@shop.test\",\"language\":\"EN\"}".formatted(group),
                 202);
-        sending.await().until(() -> SES.mailsTo(group + "@shop.test").size() == 1);
+        sending.await().until(() -> SES.emailsTo(group + "@shop.test").size() == 1);
         assertThat(kindsTo(agreed)).isEmpty();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
         var sent = awaitEnd(path, "SENT");
@@ -338,7 +338,7 @@ class TellingCustomersIT {
         assertThat(preview.path("subject").asString()).matches("\\(광고\\) \\[.*] The 2019");
         assertThat(List.of(sent.path("recipients").asInt(), sent.path("sent").asInt()))
                 .containsOnly(1);
-        assertThat(mail(agreed, 1).body().at("/Content/Simple/Headers").toString())
+        assertThat(email(agreed, 1).body().at("/Content/Simple/Headers").toString())
                 .contains(
                         "/api/marketing/unsubscribe?token=" + agreed,
                         "List-Unsubscribe=One-Click");
@@ -350,7 +350,7 @@ class TellingCustomersIT {
 
     @Test
     @Tag("nightly")
-    void steps_that_are_taken_again_after_a_crash_write_no_second_mail() {
+    void steps_that_are_taken_again_after_a_crash_write_no_second_email() {
         users(2_500, true);
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
@@ -389,7 +389,7 @@ class TellingCustomersIT {
     }
 
     @Test
-    void waiting_mails_follow_a_change_of_the_wine_and_stop_when_the_release_is_cancelled() {
+    void waiting_emails_follow_a_change_of_the_wine_and_stop_when_the_release_is_cancelled() {
         users(900, true);
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);
@@ -402,7 +402,7 @@ class TellingCustomersIT {
         awaitProgress(path, "content::text like '%Riserva%'");
         assertThat(
                         jdbc.sql(
-                                        "select count(*) from mail where cause = ? and facts::text like '%Riserva%'")
+                                        "select count(*) from email where cause = ? and facts::text like '%Riserva%'")
                                 .param(idIn(path) + "/announcement")
                                 .query(Long.class)
                                 .single())
@@ -428,11 +428,11 @@ class TellingCustomersIT {
         assertThat(progress(path, "due_at = send_at")).isTrue();
         TestClock.RUNNING.advance(Duration.ofHours(1));
 
-        assertThat(mail(newcomer, 1).text()).contains("Sixty bottles.");
+        assertThat(email(newcomer, 1).text()).contains("Sixty bottles.");
     }
 
     @Test
-    void the_estimate_warns_if_the_last_mail_would_leave_after_the_opening() {
+    void the_estimate_warns_if_the_last_email_would_leave_after_the_opening() {
         users(500, true);
         users(3, false);
         var estimate = draft() + "/estimate?sendAt=";
@@ -640,16 +640,16 @@ class TellingCustomersIT {
     }
 
     private List<String> kindsTo(CustomerId customer) {
-        return jdbc.sql("select kind from mail where customer_id = ?")
+        return jdbc.sql("select kind from email where customer_id = ?")
                 .param(customer.value())
                 .query(String.class)
                 .list();
     }
 
-    /// Waits until the provider has exactly this many mails to the customer, and returns the last.
-    private SesServer.Request mail(CustomerId customer, int number) {
+    /// Waits until the provider has exactly this many emails to the customer, and returns the last.
+    private SesServer.Request email(CustomerId customer, int number) {
         return sending.await()
-                .until(() -> SES.mailsTo(customer + "@example.com"), it -> it.size() == number)
+                .until(() -> SES.emailsTo(customer + "@example.com"), it -> it.size() == number)
                 .getLast();
     }
 

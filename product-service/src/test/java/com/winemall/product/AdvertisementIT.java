@@ -141,7 +141,7 @@ class AdvertisementIT {
     }
 
     @Test
-    void no_mail_to_the_ad_manager_about_a_wine_that_is_not_advertised() {
+    void no_email_to_the_ad_manager_about_a_wine_that_is_not_advertised() {
         var wine = wines.add(Map.of("initialStock", 1, "adManagerEmail", AD_MANAGER));
 
         release(take(wine, 1), wine, 1);

@@ -257,7 +257,7 @@ class CatalogueIT {
     }
 
     @Test
-    void the_lookup_for_mails_has_the_title_and_the_price_of_a_wine() {
+    void the_lookup_for_emails_has_the_title_and_the_price_of_a_wine() {
         var wine = wines.add(Map.of("country", country, "price", 52_000));
 
         http.get()

@@ -216,7 +216,7 @@ class ReplenishmentIT {
         assertThat(failed.quantity()).isEqualTo(12);
         assertThat(failed.stockManagerEmail()).isEqualTo("stock@winemall.test");
 
-        // Demand opens no other request, and the stock manager gets no other mail.
+        // Demand opens no other request, and the stock manager gets no other email.
         for (int i = 0; i < 3; i++) {
             refuse(wine);
         }

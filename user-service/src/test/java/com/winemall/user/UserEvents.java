@@ -63,7 +63,7 @@ public final class UserEvents implements AutoCloseable {
                 });
     }
 
-    /// The tokens of the links for which mails were requested, oldest first.
+    /// The tokens of the links for which emails were requested, oldest first.
     public List<String> tokens(String id) {
         return requests(id).stream()
                 .map(event ->

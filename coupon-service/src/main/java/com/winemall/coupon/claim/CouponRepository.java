@@ -65,7 +65,7 @@ class CouponRepository {
         return Optional.ofNullable(newCodes.getIfPresent(claimId));
     }
 
-    /// Returns the name and the end of these campaigns, for use in events and mails.
+    /// Returns the name and the end of these campaigns, for use in events and emails.
     Map<UUID, Title> titles(Set<UUID> campaignIds) {
         Map<UUID, Title> titles = new HashMap<>();
         jdbc.sql("select id, name, valid_until from campaign where id = any(:ids::uuid[])")

@@ -33,7 +33,7 @@ public final class ServiceLauncher {
         // The JVM has one logging system, and each service would configure it.
         System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
         // The JVM reads it at the first HTTP call of any service. Notification-service sets it for
-        // its mails, which is too late here.
+        // its emails, which is too late here.
         System.setProperty("http.maxConnections", "256");
         OrderApplication.keepXmlTransformerOfJdk();
     }

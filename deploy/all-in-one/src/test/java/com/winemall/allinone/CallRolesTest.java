@@ -168,7 +168,7 @@ class CallRolesTest {
     }
 
     @Test
-    void a_key_of_accounting_changes_nothing_and_reads_no_mails() {
+    void a_key_of_accounting_changes_nothing_and_reads_no_emails() {
         assertThat(callsWithAToken())
                 .filteredOn(call -> isAllowed(call, READING_KEY))
                 .isNotEmpty()

@@ -46,7 +46,7 @@ class KnownSettingsTest {
             List.of(
                     Providers.PAYMENTS,
                     Providers.IDENTIFICATION,
-                    Providers.MAIL,
+                    Providers.EMAIL,
                     ServiceKeys.PROPERTY,
                     "winemall.reset-password");
 

@@ -140,9 +140,9 @@ class ConnectionsTest {
             delimiter = '|',
             textBlock =
                     """
-                    MAIL_SMTP_HOST=a.example MAIL_FROM=b@a.example                                      | notification-service | [587]
-                    MAIL_SMTP_HOST=a.example MAIL_SMTP_PORT=465                                         | notification-service | [465]
-                    MAIL_FROM=b@a.example                                                               | notification-service | [80]
+                    EMAIL_SMTP_HOST=a.example EMAIL_FROM=b@a.example                                      | notification-service | [587]
+                    EMAIL_SMTP_HOST=a.example EMAIL_SMTP_PORT=465                                         | notification-service | [465]
+                    EMAIL_FROM=b@a.example                                                               | notification-service | [80]
                     IDENTIFICATION_PORTONE_CHANNELKEY=channel                                           | user-service         | [443]
                     LOGIN_PROVIDERS_GOOGLE_CLIENTID=shop                                                | user-service         | [443]
                     LOGIN_PROVIDERS_OWN_CLIENTID=shop LOGIN_PROVIDERS_OWN_ISSUER=https://a.example:8443 | user-service         | [443, 8443]
@@ -172,7 +172,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void only_the_service_that_sends_mail_has_the_role_for_ses() {
+    void only_the_service_that_sends_email_has_the_role_for_ses() {
         var manifests = OPERATORS.render();
 
         var withRole =

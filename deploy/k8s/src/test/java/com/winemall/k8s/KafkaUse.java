@@ -32,7 +32,7 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
     private static final Set<String> BASE_LISTENERS =
             Set.of(
                     "com/winemall/starter/messaging/BatchListener",
-                    "com/winemall/notification/mail/MailListener");
+                    "com/winemall/notification/email/EmailListener");
     private static final String KAFKA_CONSUMER = "org/apache/kafka/clients/consumer/KafkaConsumer";
     private static final String TOPICS = "com/winemall/contracts/topic/Topics";
     private static final String TOPIC = "com/winemall/contracts/topic/Topic";

@@ -86,7 +86,7 @@ final class Outside implements Check {
             ports.add(HTTPS);
         }
         if (workload.isService() && workload.module().equals("notification-service")) {
-            ports.addAll(mailPorts(workload));
+            ports.addAll(emailPorts(workload));
         }
         return ports;
     }
@@ -120,10 +120,10 @@ final class Outside implements Check {
         };
     }
 
-    private List<Integer> mailPorts(Workload service) {
+    private List<Integer> emailPorts(Workload service) {
         var environment = service.environment();
-        var port = "winemall.mail.smtp.port";
-        return switch (Providers.of(environment).mail()) {
+        var port = "winemall.email.smtp.port";
+        return switch (Providers.of(environment).email()) {
             case NONE, SIMULATOR -> List.of();
             case SES -> List.of(HTTPS, POD_IDENTITY);
             case SMTP ->

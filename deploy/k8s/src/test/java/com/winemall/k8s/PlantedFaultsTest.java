@@ -158,8 +158,8 @@ class PlantedFaultsTest {
                 fault(
                         "a setting of another service",
                         TRIAL,
-                        it -> set(it, "order-service", "WINEMALL_MAIL_LEASE", "x"),
-                        "Deployment/order-service sets WINEMALL_MAIL_LEASE, which is no setting"),
+                        it -> set(it, "order-service", "WINEMALL_EMAIL_LEASE", "x"),
+                        "Deployment/order-service sets WINEMALL_EMAIL_LEASE, which is no setting"),
                 fault(
                         "an invalid certificate bundle",
                         OPERATORS,

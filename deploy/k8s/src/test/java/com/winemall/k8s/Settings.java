@@ -116,7 +116,7 @@ final class Settings implements Check {
                     Providers.of(workload.environment()).payments() != Providers.Payments.SIMULATOR;
             // A shop needs no supplier, but one with the simulators has to use theirs.
             case "winemall.replenishment.supplier.url" ->
-                    Providers.of(workload.environment()).mail() != Providers.Mail.SIMULATOR;
+                    Providers.of(workload.environment()).email() != Providers.Email.SIMULATOR;
             case "spring.data.redis.host" ->
                     workload.variables().keySet().stream()
                             .anyMatch(name -> name.matches("SPRING_DATA_REDIS_.+_NODES"));

@@ -88,7 +88,7 @@ class Routes {
         add(NOTIFICATION_SERVICE, OPERATIONS, "/api/announcements/**", "/api/webhooks/**");
         add(ORDER_SERVICE, LOGS, SALE + "/lots", SALE + "/admissions", SALE + "/outcomes");
         add(ORDER_SERVICE, ORDINARY, "/api/sales/**", "/api/allocations/**");
-        add(NOTIFICATION_SERVICE, ORDINARY, "/api/opening/mail");
+        add(NOTIFICATION_SERVICE, ORDINARY, "/api/opening/email");
         add(USER_SERVICE, OPERATIONS, "/api/opening/identification");
         add(ORDER_SERVICE, OPERATIONS, "/api/opening/**");
         add(COUPON_SERVICE, ORDINARY, "/api/customers/*/claims");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.settings.Providers;
 import com.winemall.settings.Providers.Identification;
-import com.winemall.settings.Providers.Mail;
+import com.winemall.settings.Providers.Email;
 import com.winemall.settings.Providers.Payments;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +43,7 @@ class PageSettingsTest {
     @Test
     void origins_that_serve_only_requests_and_frames_may_not_run_scripts() {
         var settings = new PageSettings(null, List.of("https://pay.example"), null);
-        var stripe = new Providers(Payments.STRIPE, Identification.NONE, Mail.NONE);
+        var stripe = new Providers(Payments.STRIPE, Identification.NONE, Email.NONE);
 
         assertThat(settings.scriptOriginsOf(stripe))
                 .containsExactly(
@@ -59,6 +59,6 @@ class PageSettingsTest {
 
     private static Set<String> origins(Payments payments, Identification agency, String... more) {
         return new PageSettings(null, List.of(more), null)
-                .originsOf(new Providers(payments, agency, Mail.NONE));
+                .originsOf(new Providers(payments, agency, Email.NONE));
     }
 }

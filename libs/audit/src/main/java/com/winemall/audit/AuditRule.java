@@ -9,7 +9,7 @@ import static com.winemall.audit.RepairKind.RESYNC;
 import static com.winemall.audit.RepairKind.SETTLE_ORDER;
 import static com.winemall.audit.SubjectKind.ANNOUNCEMENT;
 import static com.winemall.audit.SubjectKind.CAMPAIGN;
-import static com.winemall.audit.SubjectKind.MAIL;
+import static com.winemall.audit.SubjectKind.EMAIL;
 import static com.winemall.audit.SubjectKind.USER;
 import static com.winemall.audit.SubjectKind.ORDER;
 import static com.winemall.audit.SubjectKind.REPLENISHMENT;
@@ -89,10 +89,10 @@ public enum AuditRule {
     DISCOUNT_CODE_WITHIN_LIMITS(CAMPAIGN, NO_HOLD, 0),
 
     // Emails, checked by notification-service.
-    MAIL_IS_SENT_ONCE(MAIL, NO_HOLD, 0),
-    MAIL_LEASE_ENDS(MAIL, NO_HOLD, 10),
-    KNOWN_ADDRESS_IS_USED(MAIL, NO_HOLD, 10),
-    FAILED_MAIL_HAS_REASON(MAIL, NO_HOLD, 0),
+    EMAIL_IS_SENT_ONCE(EMAIL, NO_HOLD, 0),
+    EMAIL_LEASE_ENDS(EMAIL, NO_HOLD, 10),
+    KNOWN_ADDRESS_IS_USED(EMAIL, NO_HOLD, 10),
+    FAILED_EMAIL_HAS_REASON(EMAIL, NO_HOLD, 0),
     ANNOUNCEMENT_BEGINS(ANNOUNCEMENT, NO_HOLD, 300),
 
     // What several services know about one order or sale, compared by order-orchestrator.
@@ -105,8 +105,8 @@ public enum AuditRule {
     ORDER_MATCHES_HOLD(ORDER, HOLD, 10, SETTLE_ORDER),
     ENDED_ORDER_HAS_NO_COUPON(ORDER, HOLD, 10, SETTLE_ORDER),
     PAID_ORDER_HAS_COUPON(ORDER, HOLD, 10, SETTLE_ORDER),
-    OUTCOME_HAS_MAIL(ORDER, NO_HOLD, 10, PUBLISH_OUTCOME, RESYNC),
-    MAILED_ORDER_EXISTS(ORDER, HOLD, 10, SETTLE_ORDER),
+    OUTCOME_HAS_EMAIL(ORDER, NO_HOLD, 10, PUBLISH_OUTCOME, RESYNC),
+    EMAILED_ORDER_EXISTS(ORDER, HOLD, 10, SETTLE_ORDER),
     /// No repair may rewrite a booking, so an operator decides who is to get the difference.
     BOOKINGS_MATCH_OWED(ORDER, HOLD, 10),
     SALE_HAS_ITS_UNITS(SALE, NO_HOLD, 0, REPEAT_ALLOTMENT),
@@ -115,7 +115,7 @@ public enum AuditRule {
     USER_IS_IN_SYNC(USER, NO_HOLD, 10, RESYNC),
     ADDRESS_HAS_USER(USER, NO_HOLD, 10, RESYNC),
     DELETION_IS_IN_SYNC(USER, NO_HOLD, 10, RESYNC),
-    PROGRESS_HAS_MAIL(ORDER, NO_HOLD, 10, RESYNC),
+    PROGRESS_HAS_EMAIL(ORDER, NO_HOLD, 10, RESYNC),
     SHARE_HAS_OFFER(SALE, NO_HOLD, 10, RESYNC),
     LARGE_ORDER_MAKES_VIP(ORDER, NO_HOLD, 10, RESYNC),
     PACK_SIZE_IS_IN_SYNC(WINE, NO_HOLD, 10, RESYNC),

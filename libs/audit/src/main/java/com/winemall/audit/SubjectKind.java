@@ -7,7 +7,7 @@ public enum SubjectKind {
     SALE,
     CAMPAIGN,
     USER,
-    MAIL,
+    EMAIL,
     ANNOUNCEMENT,
     REPLENISHMENT,
 

@@ -51,7 +51,7 @@ class AuditRuleTest {
         var offered =
                 repairs.preview(
                         new Repair.Request(
-                                AuditRule.OUTCOME_HAS_MAIL,
+                                AuditRule.OUTCOME_HAS_EMAIL,
                                 UUID.randomUUID(),
                                 "Kim",
                                 "Bearer token"));

@@ -21,7 +21,7 @@ final class ProviderChoice implements EnvironmentPostProcessor {
         Map<String, Object> chosen = new HashMap<>();
         chosen.put(Providers.PAYMENTS, providers.payments().name());
         chosen.put(Providers.IDENTIFICATION, providers.identification().name());
-        chosen.put(Providers.MAIL, providers.mail().name());
+        chosen.put(Providers.EMAIL, providers.email().name());
         if (providers.hasSimulator() && !LocalMall.isOn(environment)) {
             var trial = Binder.get(environment).bind(TRIAL, Boolean.class);
             if (trial.isBound() && !trial.get()) {
@@ -32,7 +32,7 @@ final class ProviderChoice implements EnvironmentPostProcessor {
                                 .formatted(
                                         Providers.PAYMENTS,
                                         Providers.IDENTIFICATION,
-                                        Providers.MAIL));
+                                        Providers.EMAIL));
             }
             chosen.put(TRIAL, "true");
         }

@@ -9,11 +9,11 @@ import org.springframework.core.env.Environment;
 ///
 /// The choice depends on no secret, so every service that has the shop's settings makes the same
 /// one.
-public record Providers(Payments payments, Identification identification, Mail mail) {
+public record Providers(Payments payments, Identification identification, Email email) {
 
     public static final String PAYMENTS = "winemall.payments.provider.kind";
     public static final String IDENTIFICATION = "winemall.identification.agency";
-    public static final String MAIL = "winemall.mail.provider";
+    public static final String EMAIL = "winemall.email.provider";
 
     public enum Payments {
         NONE,
@@ -28,7 +28,7 @@ public record Providers(Payments payments, Identification identification, Mail m
         PORTONE
     }
 
-    public enum Mail {
+    public enum Email {
         NONE,
         SIMULATOR,
         SES,
@@ -45,13 +45,13 @@ public record Providers(Payments payments, Identification identification, Mail m
                 named(environment, PAYMENTS, Payments.class).orElseGet(() -> payments(environment)),
                 named(environment, IDENTIFICATION, Identification.class)
                         .orElseGet(() -> identification(environment)),
-                named(environment, MAIL, Mail.class).orElseGet(() -> mail(environment)));
+                named(environment, EMAIL, Email.class).orElseGet(() -> email(environment)));
     }
 
     public boolean hasSimulator() {
         return payments == Payments.SIMULATOR
                 || identification == Identification.SIMULATOR
-                || mail == Mail.SIMULATOR;
+                || email == Email.SIMULATOR;
     }
 
     private static Payments payments(Environment environment) {
@@ -81,14 +81,14 @@ public record Providers(Payments payments, Identification identification, Mail m
 
     /// SES can take its credentials from the machine's role, so the sender's address is the only
     /// setting that it always needs.
-    private static Mail mail(Environment environment) {
-        if (isSet(environment, "winemall.mail.smtp.host")) {
-            return Mail.SMTP;
+    private static Email email(Environment environment) {
+        if (isSet(environment, "winemall.email.smtp.host")) {
+            return Email.SMTP;
         }
         if (LocalMall.isOn(environment)) {
-            return Mail.SIMULATOR;
+            return Email.SIMULATOR;
         }
-        return isSet(environment, "winemall.mail.from") ? Mail.SES : Mail.NONE;
+        return isSet(environment, "winemall.email.from") ? Email.SES : Email.NONE;
     }
 
     private static <T> Optional<T> named(Environment environment, String setting, Class<T> type) {

@@ -148,13 +148,13 @@ class MessageFilesTest {
 
     @ParameterizedTest
     @MethodSource("translated")
-    void each_language_has_every_mail_template_with_words(Language language) throws IOException {
-        var mails = new File("../../notification-service/src/main/resources/mail");
+    void each_language_has_every_email_template_with_words(Language language) throws IOException {
+        var emails = new File("../../notification-service/src/main/resources/email");
 
-        for (var english : new File(mails, "en").listFiles()) {
+        for (var english : new File(emails, "en").listFiles()) {
             var text = Files.readString(english.toPath()).replaceAll("\\{\\{.*?}}|<.*?>", "");
             if (text.chars().anyMatch(Character::isLetter)) {
-                assertThat(new File(mails, language + "/" + english.getName())).isFile();
+                assertThat(new File(emails, language + "/" + english.getName())).isFile();
             }
         }
     }

@@ -24,7 +24,7 @@ class ProviderChoiceTest {
     void the_local_mall_has_the_simulators_and_is_no_trial() {
         environment.setActiveProfiles(LocalMall.PROFILE);
 
-        assertThat(chosen("mail.from=shop@winemall.local"))
+        assertThat(chosen("email.from=shop@winemall.local"))
                 .isEqualTo("SIMULATOR SIMULATOR SIMULATOR");
         assertThat(isTrial()).isFalse();
     }
@@ -34,11 +34,11 @@ class ProviderChoiceTest {
         "payments.portone.store-id=store-1,          PORTONE NONE NONE",
         "payments.stripe.publishable-key=pk_live_1,  STRIPE NONE NONE",
         "identification.portone.channel-key=channel, NONE PORTONE NONE",
-        "mail.from=shop@example.com,                 NONE NONE SES",
-        "mail.smtp.host=smtp.example.com,            NONE NONE SMTP",
+        "email.from=shop@example.com,                 NONE NONE SES",
+        "email.smtp.host=smtp.example.com,            NONE NONE SMTP",
         "payments.provider.kind=stripe,              STRIPE NONE NONE",
         "payments.provider.kind=,                    NONE NONE NONE",
-        "mail.smtp.host=,                            NONE NONE NONE"
+        "email.smtp.host=,                            NONE NONE NONE"
     })
     void a_provider_is_chosen_by_its_name_or_by_its_account(String setting, String providers) {
         assertThat(chosen(setting)).isEqualTo(providers);
@@ -63,7 +63,7 @@ class ProviderChoiceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"payments.provider.kind", "identification.agency", "mail.provider"})
+    @ValueSource(strings = {"payments.provider.kind", "identification.agency", "email.provider"})
     void any_simulator_makes_the_shop_a_trial(String setting) {
         assertThat(chosen(setting + "=SIMULATOR")).containsOnlyOnce("SIMULATOR");
         assertThat(isTrial()).isTrue();
@@ -71,11 +71,11 @@ class ProviderChoiceTest {
 
     @Test
     void a_shop_with_a_simulator_cannot_deny_that_it_is_a_trial() {
-        assertThatThrownBy(() -> chosen("mail.provider=SIMULATOR", "shop.trial=false"))
+        assertThatThrownBy(() -> chosen("email.provider=SIMULATOR", "shop.trial=false"))
                 .hasMessageStartingWith("winemall.shop.trial is false");
     }
 
-    /// Returns the providers of payments, identification and mail, as the adapters read them.
+    /// Returns the providers of payments, identification and email, as the adapters read them.
     private String chosen(String... settings) {
         for (var setting : settings) {
             var parts = setting.split("=", 2);
@@ -86,7 +86,7 @@ class ProviderChoiceTest {
                 " ",
                 environment.getProperty(Providers.PAYMENTS),
                 environment.getProperty(Providers.IDENTIFICATION),
-                environment.getProperty(Providers.MAIL));
+                environment.getProperty(Providers.EMAIL));
     }
 
     private boolean isTrial() {

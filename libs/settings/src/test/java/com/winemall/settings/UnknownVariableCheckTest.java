@@ -26,7 +26,7 @@ class UnknownVariableCheckTest {
                 new StandardEnvironment() {
                     @Override
                     public Map<String, Object> getSystemEnvironment() {
-                        return Map.of("WINEMALL_SHOP_ZONNE", "UTC", "WINEMALL_MAIL_FORM", "secret");
+                        return Map.of("WINEMALL_SHOP_ZONNE", "UTC", "WINEMALL_EMAIL_FORM", "secret");
                     }
                 });
 
@@ -34,7 +34,7 @@ class UnknownVariableCheckTest {
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessage(
                         """
-                        WINEMALL_MAIL_FORM is not a setting. Did you mean WINEMALL_MAIL_FROM?
+                        WINEMALL_EMAIL_FORM is not a setting. Did you mean WINEMALL_EMAIL_FROM?
                         WINEMALL_SHOP_ZONNE is not a setting. Did you mean WINEMALL_SHOP_ZONE?\
                         """);
     }
@@ -45,12 +45,12 @@ class UnknownVariableCheckTest {
         "WINEMALL_SHOP_ADULT_CHECK,            WINEMALL_SHOP_ADULTCHECK",
         "WINEMALL_STRIPE_SECRET_KEY,           WINEMALL_PAYMENTS_STRIPE_SECRETKEY",
         "WINEMALL_CURRENCY,                    WINEMALL_SHOP_CURRENCY",
-        "WINEMALL_SMTP_HOST,                   WINEMALL_MAIL_SMTP_HOST",
+        "WINEMALL_SMTP_HOST,                   WINEMALL_EMAIL_SMTP_HOST",
         "WINEMALL_FULFILLMENT_PICKUP,          WINEMALL_FULFILMENT_PICKUP",
         "WINEMALL_FULFILMENT_STORES_1_LICENSE, WINEMALL_FULFILMENT_STORES_0_LICENCE",
         "WINEMALL_LOGIN_PROVIDERS_KAKAO_CLIENT_ID, WINEMALL_LOGIN_PROVIDERS_KEY_CLIENTID",
         "WINEMALL_GATEWAY_MEMROY,              WINEMALL_GATEWAY_MEMORY",
-        "WINEMALL_SMTP_PORT,                   WINEMALL_MAIL_SMTP_PORT"
+        "WINEMALL_SMTP_PORT,                   WINEMALL_EMAIL_SMTP_PORT"
     })
     void the_nearest_name_is_suggested(String given, String meant) {
         assertThatThrownBy(() -> check(given))

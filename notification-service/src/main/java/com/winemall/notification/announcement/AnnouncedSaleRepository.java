@@ -2,8 +2,8 @@ package com.winemall.notification.announcement;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
+import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.content.NoticeEmail.Announcement.AnnouncedSale;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Objects;
@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The table `announced_sale`, and the times that the mails about these sales have named.
+/// The table `announced_sale`, and the times that the emails about these sales have named.
 @Repository
 class AnnouncedSaleRepository {
 
@@ -24,8 +24,8 @@ class AnnouncedSaleRepository {
         this.jdbc = jdbc;
     }
 
-    /// Records that mails with this content are leaving.
-    void follow(SaleId sale, NoticeMail.Announcement content) {
+    /// Records that emails with this content are leaving.
+    void follow(SaleId sale, NoticeEmail.Announcement content) {
         jdbc.sql(
                         """
                         insert into announced_sale (id, content, checked)
@@ -75,7 +75,7 @@ class AnnouncedSaleRepository {
         return jdbc.sql(
                         """
                         select distinct on (customer_id) customer_id as customer, facts -> 'sale' as sale
-                        from mail
+                        from email
                         where cause = any(array(
                                   select id || '/announcement' from announcement
                                   where draft ->> 'saleId' = :id
@@ -97,7 +97,7 @@ class AnnouncedSaleRepository {
     /// @param content the email content, with the sale as last seen
     /// @param moves how often the times of the sale have changed
     /// @param checked false if emails may have been sent since the last comparison with the sale
-    record Followed(NoticeMail.Announcement content, int moves, boolean checked) {
+    record Followed(NoticeEmail.Announcement content, int moves, boolean checked) {
 
         AnnouncedSale sale() {
             return Objects.requireNonNull(content.sale());

@@ -1,7 +1,7 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.mail.MailQueryRepository.Delivery;
+import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.email.EmailQueryRepository.Delivery;
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -86,7 +86,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
 
     Progress progress() {
         return new Progress(
-                content == null ? null : JSON.readValue(content, NoticeMail.Announcement.class),
+                content == null ? null : JSON.readValue(content, NoticeEmail.Announcement.class),
                 writtenUntil,
                 allWritten,
                 new Delivery(recipients, sent, waiting));
@@ -97,7 +97,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
                 id(), draft(), status, sendAt, stopReason, recipients, sent, waiting, changedBy);
     }
 
-    /// Returns whether its mails may have begun to leave.
+    /// Returns whether its emails may have begun to leave.
     boolean hasBegun() {
         return status != Status.DRAFT && status != Status.SCHEDULED;
     }
@@ -128,7 +128,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
         changedBy = staff;
     }
 
-    /// A stopped announcement takes further steps, until none of its mails is left waiting.
+    /// A stopped announcement takes further steps, until none of its emails is left waiting.
     void stop(StopReason reason, Instant now) {
         status = Status.STOPPED;
         stopReason = reason;
@@ -169,9 +169,9 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
     }
 
     /// @param content the content of the emails created so far
-    /// @param writtenUntil the id of the last customer whose mail is written
+    /// @param writtenUntil the id of the last customer whose email is written
     record Progress(
-            NoticeMail.@Nullable Announcement content,
+            NoticeEmail.@Nullable Announcement content,
             @Nullable UUID writtenUntil,
             boolean allWritten,
             Delivery delivery) {

@@ -2,8 +2,8 @@ package com.winemall.notification.announcement;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
+import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.content.NoticeEmail.Announcement.AnnouncedSale;
 import com.winemall.notification.lookup.LookupClient;
 import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.starter.clients.api.SaleLookup;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Turns a draft into the content of a mail, with the times and prices that hold now.
+/// Turns a draft into the content of an email, with the times and prices that hold now.
 @Component
 class AnnouncementContentFactory {
 
@@ -28,7 +28,7 @@ class AnnouncementContentFactory {
     ///
     /// @return empty if the sale is over, sold out or deleted, or if no wine is left
     /// @throws ProblemException if a service does not answer
-    Optional<NoticeMail.Announcement> of(AnnouncementDraft draft) {
+    Optional<NoticeEmail.Announcement> of(AnnouncementDraft draft) {
         if (draft.saleId() != null) {
             return lookups.sale(new SaleId(draft.saleId()))
                     .filter(sale -> !sale.over() && !sale.soldOut())
@@ -47,7 +47,7 @@ class AnnouncementContentFactory {
     /// Like [#of], for a request of staff.
     ///
     /// @throws ProblemException `NOTHING_TO_ANNOUNCE`
-    NoticeMail.Announcement require(AnnouncementDraft draft) {
+    NoticeEmail.Announcement require(AnnouncementDraft draft) {
         return of(draft)
                 .orElseThrow(() ->
                         new ProblemException(
@@ -68,9 +68,9 @@ class AnnouncementContentFactory {
                 sale.entriesUntil());
     }
 
-    private static NoticeMail.Announcement content(
-            AnnouncementDraft draft, List<NoticeMail.ShownWine> wines, @Nullable SaleLookup sale) {
-        return new NoticeMail.Announcement(
+    private static NoticeEmail.Announcement content(
+            AnnouncementDraft draft, List<NoticeEmail.ShownWine> wines, @Nullable SaleLookup sale) {
+        return new NoticeEmail.Announcement(
                 draft.subjectText(),
                 draft.messageText(),
                 wines,

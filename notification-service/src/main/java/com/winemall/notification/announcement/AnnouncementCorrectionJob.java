@@ -3,15 +3,15 @@ package com.winemall.notification.announcement;
 import com.winemall.notification.announcement.AnnouncedSaleRepository.Followed;
 import com.winemall.notification.announcement.AnnouncedSaleRepository.Listed;
 import com.winemall.notification.announcement.AnnouncedSaleRepository.Told;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.lookup.LookupClient;
 import com.winemall.notification.lookup.SaleContentFactory;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.UnsentMailRepository;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailLockRepository;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.UnsentEmailRepository;
 import com.winemall.settings.Messages;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.ProblemException;
@@ -28,8 +28,8 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Tells the customers who got the announcement of a sale when its times change, or when it ends
 /// before it has opened. A correction is an announcement itself, so it needs the customer's consent
-/// and waits for ordinary mails. All instances run this polling job, and repeating a run writes no second
-/// mail.
+/// and waits for ordinary emails. All instances run this polling job, and repeating a run writes no second
+/// email.
 @Component
 public class AnnouncementCorrectionJob {
 
@@ -39,24 +39,24 @@ public class AnnouncementCorrectionJob {
 
     private final AnnouncedSaleRepository announced;
     private final LookupClient lookups;
-    private final MailRepository mails;
-    private final UnsentMailRepository unsentMails;
+    private final EmailRepository emails;
+    private final UnsentEmailRepository unsentEmails;
     private final TransactionOperations transaction;
     private final Clock clock;
-    private final MailLockRepository locks;
+    private final EmailLockRepository locks;
 
     AnnouncementCorrectionJob(
             AnnouncedSaleRepository announced,
             LookupClient lookups,
-            MailRepository mails,
-            UnsentMailRepository unsentMails,
+            EmailRepository emails,
+            UnsentEmailRepository unsentEmails,
             TransactionOperations transaction,
             Clock clock,
-            MailLockRepository locks) {
+            EmailLockRepository locks) {
         this.announced = announced;
         this.lookups = lookups;
-        this.mails = mails;
-        this.unsentMails = unsentMails;
+        this.emails = emails;
+        this.unsentEmails = unsentEmails;
         this.transaction = transaction;
         this.clock = clock;
         this.locks = locks;
@@ -77,7 +77,7 @@ public class AnnouncementCorrectionJob {
     private void check(Listed sale) {
         var correction = lookups.sale(sale.id()).filter(it -> !it.over()).flatMap(this::correction);
         transaction.executeWithoutResult(_ -> {
-            locks.lock(MailLockRepository.Group.ANNOUNCEMENTS);
+            locks.lock(EmailLockRepository.Group.ANNOUNCEMENTS);
             announced
                     .lock(sale.id())
                     .filter(before -> before.moves() == sale.moves())
@@ -87,14 +87,14 @@ public class AnnouncementCorrectionJob {
         });
     }
 
-    private Optional<NoticeMail.Announcement> correction(SaleLookup sale) {
+    private Optional<NoticeEmail.Announcement> correction(SaleLookup sale) {
         var wines = SaleContentFactory.shown(sale, lookups);
         if (wines.isEmpty()) {
             return Optional.empty();
         }
         var times = AnnouncementContentFactory.announced(sale);
         return Optional.of(
-                new NoticeMail.Announcement(
+                new NoticeEmail.Announcement(
                         TEXTS.inAllLanguages("moved.subject", times.titleWith(wines)),
                         TEXTS.inAllLanguages("moved.message"),
                         wines,
@@ -103,11 +103,11 @@ public class AnnouncementCorrectionJob {
                         false));
     }
 
-    private void correct(Followed before, NoticeMail.Announcement correction) {
+    private void correct(Followed before, NoticeEmail.Announcement correction) {
         var sale = Objects.requireNonNull(correction.sale());
         boolean moved = !sale.hasTimesOf(before.sale());
         if (moved) {
-            unsentMails.withdrawAll(before.cause());
+            unsentEmails.withdrawAll(before.cause());
         } else if (before.checked()) {
             return;
         }
@@ -121,12 +121,12 @@ public class AnnouncementCorrectionJob {
 
     private void end(Followed last) {
         var sale = last.sale();
-        unsentMails.withdrawAll(last.cause());
+        unsentEmails.withdrawAll(last.cause());
         if (clock.instant()
                 .isBefore(Objects.requireNonNullElse(sale.opensToAllAt(), sale.opensAt()))) {
             var wine = sale.titleWith(last.content().wines());
             var cancellation =
-                    NoticeMail.Announcement.textOnly(
+                    NoticeEmail.Announcement.textOnly(
                             TEXTS.inAllLanguages("cancelled.subject", wine),
                             TEXTS.inAllLanguages("cancelled.message", wine));
             write(sale.id() + "/correction/end", cancellation, announced.told(last).stream());
@@ -134,11 +134,11 @@ public class AnnouncementCorrectionJob {
         announced.forget(sale.id());
     }
 
-    private void write(String cause, MailContent content, Stream<Told> customers) {
-        mails.write(
+    private void write(String cause, EmailContent content, Stream<Told> customers) {
+        emails.write(
                 customers
                         .map(it -> new Addressee.Customer(it.customer()))
-                        .map(to -> new Mail(mails.newId(), cause, null, to, content))
+                        .map(to -> new Email(emails.newId(), cause, null, to, content))
                         .toList());
     }
 }

@@ -5,7 +5,7 @@ import java.util.UUID;
 
 record AnnouncementId(@JsonValue UUID value) {
 
-    /// Returns the cause of the announcement's mails.
+    /// Returns the cause of the announcement's emails.
     String cause() {
         return value + "/announcement";
     }

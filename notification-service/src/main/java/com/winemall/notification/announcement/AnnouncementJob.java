@@ -6,13 +6,13 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.notification.announcement.Announcement.Progress;
 import com.winemall.notification.announcement.Announcement.Status;
 import com.winemall.notification.announcement.Announcement.StopReason;
-import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailQueryRepository;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.UnsentMailRepository;
+import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailLockRepository;
+import com.winemall.notification.email.EmailQueryRepository;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.UnsentEmailRepository;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,22 +26,22 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Sends announcements in steps. A step reads the sale and the wines again, writes the next mails,
+/// Sends announcements in steps. A step reads the sale and the wines again, writes the next emails,
 /// and counts what has become of the earlier ones.
 ///
-/// The mails of a step and the position in the audience are stored in one commit, and a mail is
+/// The emails of a step and the position in the audience are stored in one commit, and an email is
 /// unique for its cause and customer. So a step that is repeated after a crash, or that two
-/// instances take, writes no second mail.
+/// instances take, writes no second email.
 @Component
 class AnnouncementJob extends LeasedJob<AnnouncementId> {
 
     private static final Logger log = LoggerFactory.getLogger(AnnouncementJob.class);
 
-    private static final int MAILS_PER_STEP = 1_000;
+    private static final int EMAILS_PER_STEP = 1_000;
     private static final int STEPS_AT_ONCE = 4;
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    /// The time between two steps once all mails are written.
+    /// The time between two steps once all emails are written.
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
     private final JdbcClient jdbc;
@@ -49,12 +49,12 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
     private final AnnouncedSaleRepository announced;
     private final AnnouncementContentFactory contents;
     private final AudienceRepository audience;
-    private final MailRepository mails;
-    private final UnsentMailRepository unsentMails;
-    private final MailQueryRepository queries;
+    private final EmailRepository emails;
+    private final UnsentEmailRepository unsentEmails;
+    private final EmailQueryRepository queries;
     private final TransactionOperations transaction;
     private final Clock clock;
-    private final MailLockRepository locks;
+    private final EmailLockRepository locks;
 
     AnnouncementJob(
             JdbcClient jdbc,
@@ -62,20 +62,20 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
             AnnouncedSaleRepository announced,
             AnnouncementContentFactory contents,
             AudienceRepository audience,
-            MailRepository mails,
-            UnsentMailRepository unsentMails,
-            MailQueryRepository queries,
+            EmailRepository emails,
+            UnsentEmailRepository unsentEmails,
+            EmailQueryRepository queries,
             TransactionOperations transaction,
             Clock clock,
-            MailLockRepository locks) {
+            EmailLockRepository locks) {
         super("announcements", STEPS_AT_ONCE, LEASE, clock);
         this.jdbc = jdbc;
         this.announcements = announcements;
         this.announced = announced;
         this.contents = contents;
         this.audience = audience;
-        this.mails = mails;
-        this.unsentMails = unsentMails;
+        this.emails = emails;
+        this.unsentEmails = unsentEmails;
         this.queries = queries;
         this.transaction = transaction;
         this.clock = clock;
@@ -124,7 +124,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
                 seen.status() == Status.STOPPED ? null : contents.of(seen.draft()).orElse(null);
         // Staff may have changed the announcement while its content was looked up.
         transaction.executeWithoutResult(_ -> {
-            locks.lock(MailLockRepository.Group.ANNOUNCEMENTS);
+            locks.lock(EmailLockRepository.Group.ANNOUNCEMENTS);
             announcements
                     .findLockedById(seen.getId())
                     .filter(it -> it.needsStep(clock.instant()) && it.draft().equals(seen.draft()))
@@ -133,7 +133,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
     }
 
     /// @param content the email content, or null if there is nothing to announce any more
-    private void advance(Announcement locked, NoticeMail.@Nullable Announcement content) {
+    private void advance(Announcement locked, NoticeEmail.@Nullable Announcement content) {
         var before = locked.status();
         if (content == null || before == Status.STOPPED) {
             withdraw(locked);
@@ -150,7 +150,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
         }
     }
 
-    private void send(Announcement announcement, NoticeMail.Announcement content) {
+    private void send(Announcement announcement, NoticeEmail.Announcement content) {
         var before = announcement.progress();
         var cause = announcement.id().cause();
         if (content.sale() != null) {
@@ -158,7 +158,7 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
         }
         if (before.content() != null && !before.content().equals(content)) {
             // The release was moved, or a price was changed.
-            unsentMails.rewrite(cause, content);
+            unsentEmails.rewrite(cause, content);
         }
         var customers =
                 before.allWritten()
@@ -166,30 +166,30 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
                         : audience.next(
                                 announcement.draft().groupId(),
                                 before.writtenUntil(),
-                                MAILS_PER_STEP);
-        mails.write(
+                                EMAILS_PER_STEP);
+        emails.write(
                 customers.stream()
                         .map(it ->
-                                new Mail(
-                                        mails.newId(),
+                                new Email(
+                                        emails.newId(),
                                         cause,
                                         null,
                                         new Addressee.Customer(it),
                                         content))
                         .toList());
-        boolean allWritten = customers.size() < MAILS_PER_STEP;
+        boolean allWritten = customers.size() < EMAILS_PER_STEP;
         var last = customers.isEmpty() ? before.writtenUntil() : customers.getLast().value();
         announcement.advance(
                 new Progress(content, last, allWritten, queries.delivery(cause)),
                 clock.instant().plus(allWritten ? WATCH_INTERVAL : Duration.ZERO));
     }
 
-    /// A mail that is with the provider cannot be withdrawn. If the provider postpones it, the next
+    /// An email that is with the provider cannot be withdrawn. If the provider postpones it, the next
     /// step withdraws it.
     private void withdraw(Announcement announcement) {
         var now = clock.instant();
         var cause = announcement.id().cause();
-        unsentMails.withdrawAll(cause);
+        unsentEmails.withdrawAll(cause);
         if (announcement.status() != Status.STOPPED) {
             announcement.stop(StopReason.NOTHING_TO_ANNOUNCE, now);
         }

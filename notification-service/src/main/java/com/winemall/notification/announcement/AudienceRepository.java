@@ -8,7 +8,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Finds the customers who get an announcement: those of its group who have agreed to marketing.
-/// `MailClaimRepository` checks the consent again when each email is sent.
+/// `EmailClaimRepository` checks the consent again when each email is sent.
 ///
 /// A group is given by its id. Null stands for all customers.
 @Repository
@@ -20,7 +20,7 @@ class AudienceRepository {
     private static final String MAY_GET_IT =
             """
             marketing_consent_at is not null
-            and not exists (select from mail_suppression
+            and not exists (select from email_suppression
                             where address = lower(email) and lifted_at is null)
             """;
 

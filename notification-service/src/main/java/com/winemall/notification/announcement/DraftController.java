@@ -1,11 +1,11 @@
 package com.winemall.notification.announcement;
 
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.template.MailPreviewRenderer;
+import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.template.EmailPreviewRenderer;
 import com.winemall.notification.template.RequestedLanguage;
 import com.winemall.settings.ShopUrl;
 import com.winemall.starter.IdGenerator;
@@ -25,7 +25,6 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import jakarta.validation.constraints.Email;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -50,7 +49,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets administrators write an announcement, and see and test its mail.
+/// Lets administrators write an announcement, and see and test its email.
 @Tag(name = "Announcement")
 @RestController
 @RequestMapping("/api/announcements")
@@ -58,8 +57,8 @@ class DraftController {
 
     private final AnnouncementRepository announcements;
     private final AnnouncementContentFactory contents;
-    private final MailPreviewRenderer texts;
-    private final MailRepository mails;
+    private final EmailPreviewRenderer texts;
+    private final EmailRepository emails;
     private final IdempotencyService idempotency;
     private final TransactionOperations transaction;
     private final IdGenerator ids;
@@ -68,8 +67,8 @@ class DraftController {
     DraftController(
             AnnouncementRepository announcements,
             AnnouncementContentFactory contents,
-            MailPreviewRenderer texts,
-            MailRepository mails,
+            EmailPreviewRenderer texts,
+            EmailRepository emails,
             IdempotencyService idempotency,
             TransactionOperations transaction,
             IdGenerator ids,
@@ -77,7 +76,7 @@ class DraftController {
         this.announcements = announcements;
         this.contents = contents;
         this.texts = texts;
-        this.mails = mails;
+        this.emails = emails;
         this.idempotency = idempotency;
         this.transaction = transaction;
         this.ids = ids;
@@ -174,7 +173,7 @@ class DraftController {
         transaction.executeWithoutResult(_ -> announcements.delete(lockDraft(id)));
     }
 
-    /// Once the sending has begun, this shows the mail that the customers got.
+    /// Once the sending has begun, this shows the email that the customers got.
     ///
     /// @param id the announcement ID
     /// @param language the email language: `KO`, `EN` or an additional shop language
@@ -188,14 +187,14 @@ class DraftController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @GetMapping("/{id}/preview")
-    MailPreviewRenderer.MailPreview preview(
+    EmailPreviewRenderer.EmailPreview preview(
             @PathVariable UUID id,
             @RequestParam @Schema(allowableValues = {"KO", "EN"}) String language) {
         return texts.preview(content(id), RequestedLanguage.of(language));
     }
 
     /// The console shows this document in a frame, because its own Content-Security-Policy forbids
-    /// the inline styles of mails. The sandbox allows no scripts or forms. It keeps the shop's
+    /// the inline styles of emails. The sandbox allows no scripts or forms. It keeps the shop's
     /// origin, because the gateway refuses the pictures of a document whose origin is `null`.
     ///
     /// @param id the announcement ID
@@ -205,14 +204,14 @@ class DraftController {
             description = "Returns the rendered email as an HTML document.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
-    @GetMapping("/{id}/mail")
+    @GetMapping("/{id}/email")
     @ApiResponse(
             responseCode = "200",
             content =
                     @Content(
                             mediaType = MediaType.TEXT_HTML_VALUE,
                             schema = @Schema(type = "string")))
-    ResponseEntity<String> mail(
+    ResponseEntity<String> email(
             @PathVariable UUID id,
             @RequestParam @Schema(allowableValues = {"KO", "EN"}) String language) {
         return ResponseEntity.ok()
@@ -234,12 +233,12 @@ class DraftController {
     @ResponseStatus(HttpStatus.ACCEPTED)
     void test(@PathVariable UUID id, @Valid @RequestBody NewAnnouncementTest body) {
         var content = content(id).asTest();
-        var mail = mails.newId();
-        mails.write(
+        var email = emails.newId();
+        emails.write(
                 List.of(
-                        new Mail(
-                                mail,
-                                id + "/test/" + mail,
+                        new Email(
+                                email,
+                                id + "/test/" + email,
                                 null,
                                 new Addressee.Address(
                                         body.address(), RequestedLanguage.of(body.language())),
@@ -251,7 +250,7 @@ class DraftController {
         contents.require(draft);
     }
 
-    private NoticeMail.Announcement content(UUID id) {
+    private NoticeEmail.Announcement content(UUID id) {
         var announcement = found(id);
         return Objects.requireNonNullElseGet(
                 announcement.progress().content(), () -> contents.require(announcement.draft()));
@@ -281,6 +280,6 @@ class DraftController {
     /// @param address the recipient's email address
     /// @param language the email language: `KO`, `EN` or an additional shop language
     record NewAnnouncementTest(
-            @NotBlank @Email @Size(max = 254) String address,
+            @NotBlank @jakarta.validation.constraints.Email @Size(max = 254) String address,
             @NotNull @Schema(allowableValues = {"KO", "EN"}) String language) {}
 }

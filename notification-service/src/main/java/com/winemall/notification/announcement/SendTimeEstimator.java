@@ -1,30 +1,30 @@
 package com.winemall.notification.announcement;
 
-import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.mail.MailQueryRepository;
-import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.email.EmailQueryRepository;
+import com.winemall.notification.email.EmailSettings;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Estimates when the last mail of an announcement is sent, from the shop's rate and the mails that
-/// go first. Mails about orders that are placed in the meantime add to that time.
+/// Estimates when the last email of an announcement is sent, from the shop's rate and the emails that
+/// go first. Emails about orders that are placed in the meantime add to that time.
 @Component
 class SendTimeEstimator {
 
     private final AnnouncementRepository announcements;
     private final AudienceRepository audience;
-    private final MailQueryRepository queries;
-    private final MailSettings settings;
+    private final EmailQueryRepository queries;
+    private final EmailSettings settings;
     private final Clock clock;
 
     SendTimeEstimator(
             AnnouncementRepository announcements,
             AudienceRepository audience,
-            MailQueryRepository queries,
-            MailSettings settings,
+            EmailQueryRepository queries,
+            EmailSettings settings,
             Clock clock) {
         this.announcements = announcements;
         this.audience = audience;
@@ -33,10 +33,10 @@ class SendTimeEstimator {
         this.clock = clock;
     }
 
-    AnnouncementEstimate of(Announcement announcement, NoticeMail.Announcement content, Instant sendAt) {
+    AnnouncementEstimate of(Announcement announcement, NoticeEmail.Announcement content, Instant sendAt) {
         var size = audience.size(announcement.draft().groupId());
         var duration = settings.timeToSend(size.recipients());
-        var lastAt = later(sendAt, endOfEarlierMails(announcement.id(), sendAt)).plus(duration);
+        var lastAt = later(sendAt, endOfEarlierEmails(announcement.id(), sendAt)).plus(duration);
         var sale = content.sale();
         var opensAt = sale != null && sale.release() ? sale.opensAt() : null;
         return new AnnouncementEstimate(
@@ -49,8 +49,8 @@ class SendTimeEstimator {
                 opensAt != null && lastAt.isAfter(opensAt));
     }
 
-    /// Returns when the mails that wait now, and the announcements that begin earlier, are sent.
-    private Instant endOfEarlierMails(AnnouncementId id, Instant sendAt) {
+    /// Returns when the emails that wait now, and the announcements that begin earlier, are sent.
+    private Instant endOfEarlierEmails(AnnouncementId id, Instant sendAt) {
         var end = clock.instant().plus(settings.timeToSend(queries.backlog()));
         for (var other :
                 announcements.findByStatusAndSendAtLessThanEqualOrderBySendAt(

@@ -1,6 +1,6 @@
 /// Announcements: the merchant's marketing for a release, an allocation or some wines, sent to
 /// the customers who have agreed to it (ADR 67).
-@ApplicationModule(allowedDependencies = {"content", "lookup", "mail", "template"})
+@ApplicationModule(allowedDependencies = {"content", "lookup", "email", "template"})
 @NullMarked
 package com.winemall.notification.announcement;
 

@@ -3,8 +3,8 @@ package com.winemall.notification.bounce;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.sending.BounceListener;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.jobs.RetentionPolicy;
@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Suppresses addresses and records the feedback on the mail. The ids of SNS messages are stored
+/// Suppresses addresses and records the feedback on the email. The ids of SNS messages are stored
 /// for as long as the messages are accepted, so that a replayed message cannot bring back a lifted
 /// suppression.
 @Component
@@ -30,30 +30,30 @@ class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
 
     private final JdbcClient jdbc;
     private final IdGenerator ids;
-    private final MailRepository mails;
+    private final EmailRepository emails;
     private final MeterRegistry meters;
     private final Clock clock;
 
     FeedbackHandler(
             JdbcClient jdbc,
             IdGenerator ids,
-            MailRepository mails,
+            EmailRepository emails,
             MeterRegistry meters,
             Clock clock) {
         this.jdbc = jdbc;
         this.ids = ids;
-        this.mails = mails;
+        this.emails = emails;
         this.meters = meters;
         this.clock = clock;
         // Alerts only detect increases, so each counter has to exist before the first report.
-        for (var kind : MailFeedback.Kind.values()) {
+        for (var kind : EmailFeedback.Kind.values()) {
             counter(kind);
         }
     }
 
     /// @return false if the message was handled before
     @Transactional
-    public boolean handle(String messageId, MailFeedback feedback) {
+    public boolean handle(String messageId, EmailFeedback feedback) {
         int added =
                 jdbc.sql(
                                 """
@@ -73,35 +73,35 @@ class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
 
     @Override
     @Transactional
-    public void bounced(MailId mail, String address, String reason) {
+    public void bounced(EmailId email, String address, String reason) {
         apply(
-                new MailFeedback(
-                        MailFeedback.Kind.PERMANENT_BOUNCE,
+                new EmailFeedback(
+                        EmailFeedback.Kind.PERMANENT_BOUNCE,
                         List.of(address),
                         "bounced: " + reason,
-                        mail));
+                        email));
     }
 
-    private void apply(MailFeedback feedback) {
+    private void apply(EmailFeedback feedback) {
         int suppressed =
                 switch (feedback.kind()) {
                     case PERMANENT_BOUNCE -> suppress(feedback, "BOUNCE");
                     case COMPLAINT -> suppress(feedback, "COMPLAINT");
                     case TRANSIENT_BOUNCE -> 0;
                 };
-        if (feedback.mail() != null) {
-            mails.addFeedback(feedback.mail(), feedback.detail());
+        if (feedback.email() != null) {
+            emails.addFeedback(feedback.email(), feedback.detail());
         }
         counter(feedback.kind()).increment();
         log.atWarn()
                 .addKeyValue("kind", feedback.kind())
-                .addKeyValue("mailId", feedback.mail())
+                .addKeyValue("emailId", feedback.email())
                 .addKeyValue("suppressedAddresses", suppressed)
                 .log("bounce or complaint received");
     }
 
     /// @return how many addresses were not suppressed before
-    private int suppress(MailFeedback feedback, String cause) {
+    private int suppress(EmailFeedback feedback, String cause) {
         var addresses =
                 feedback.addresses().stream()
                         .map(address -> address.strip().toLowerCase(Locale.ROOT))
@@ -109,8 +109,8 @@ class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
                         .toList();
         return jdbc.sql(
                         """
-                        insert into mail_suppression (id, address, cause, detail, mail_id, since)
-                        select id, address, :cause, :detail, :mail, :now
+                        insert into email_suppression (id, address, cause, detail, email_id, since)
+                        select id, address, :cause, :detail, :email, :now
                         from unnest(:ids::uuid[], :addresses::text[]) as reported (id, address)
                         order by address
                         on conflict (address) where lifted_at is null do nothing
@@ -120,7 +120,7 @@ class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
                 .param("now", utc(clock.instant()))
                 .param("cause", cause)
                 .param("detail", feedback.detail())
-                .param("mail", feedback.mail() == null ? null : feedback.mail().value())
+                .param("email", feedback.email() == null ? null : feedback.email().value())
                 .update();
     }
 
@@ -133,7 +133,7 @@ class FeedbackHandler implements BounceListener, RetentionPolicyProvider {
                         SnsMessageVerifier.AGE_MAX.multipliedBy(2)));
     }
 
-    private Counter counter(MailFeedback.Kind kind) {
-        return meters.counter("winemall.mail.feedback", "kind", kind.name());
+    private Counter counter(EmailFeedback.Kind kind) {
+        return meters.counter("winemall.email.feedback", "kind", kind.name());
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.notification.bounce;
 
-import com.winemall.notification.mail.MailId;
+import com.winemall.notification.email.EmailId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,28 +13,28 @@ import org.jspecify.annotations.Nullable;
 
 /// The part of SES's JSON that is used here. Notifications of an SES identity have their type in
 /// `notificationType`. Events of a configuration set have it in `eventType`, and also include the
-/// mail's tags.
+/// email's tags.
 record SesEvent(
         @Nullable String notificationType,
         @Nullable String eventType,
         @Nullable Bounce bounce,
         @Nullable Complaint complaint,
-        @Nullable SentMail mail) {
+        @Nullable SentEmail mail) {
 
-    /// The format of the `mail-id` tag is checked, because other senders in the same AWS account
+    /// The format of the `email-id` tag is checked, because other senders in the same AWS account
     /// may use that tag for something else.
     private static final Pattern UUID_FORMAT =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    /// Empty for deliveries, opened mails and other events.
-    Optional<MailFeedback> feedback() {
+    /// Empty for deliveries, opened emails and other events.
+    Optional<EmailFeedback> feedback() {
         var type = notificationType == null ? eventType : notificationType;
         if ("Bounce".equals(type) && bounce != null) {
             return Optional.of(
                     feedback(
                             "Permanent".equals(bounce.bounceType())
-                                    ? MailFeedback.Kind.PERMANENT_BOUNCE
-                                    : MailFeedback.Kind.TRANSIENT_BOUNCE,
+                                    ? EmailFeedback.Kind.PERMANENT_BOUNCE
+                                    : EmailFeedback.Kind.TRANSIENT_BOUNCE,
                             bounce.bouncedRecipients(),
                             "bounced: ",
                             bounce.bounceType(),
@@ -43,7 +43,7 @@ record SesEvent(
         if ("Complaint".equals(type) && complaint != null) {
             return Optional.of(
                     feedback(
-                            MailFeedback.Kind.COMPLAINT,
+                            EmailFeedback.Kind.COMPLAINT,
                             complaint.complainedRecipients(),
                             "had a complaint: ",
                             complaint.complaintFeedbackType(),
@@ -52,8 +52,8 @@ record SesEvent(
         return Optional.empty();
     }
 
-    private MailFeedback feedback(
-            MailFeedback.Kind kind,
+    private EmailFeedback feedback(
+            EmailFeedback.Kind kind,
             @Nullable List<Recipient> recipients,
             String event,
             @Nullable String... reasons) {
@@ -68,13 +68,13 @@ record SesEvent(
                 Stream.of(reasons)
                         .filter(Objects::nonNull)
                         .collect(Collectors.joining(", ", event, ""));
-        return new MailFeedback(kind, addresses, detail, mailId());
+        return new EmailFeedback(kind, addresses, detail, emailId());
     }
 
-    private @Nullable MailId mailId() {
-        var ids = mail == null || mail.tags() == null ? null : mail.tags().get("mail-id");
+    private @Nullable EmailId emailId() {
+        var ids = mail == null || mail.tags() == null ? null : mail.tags().get("email-id");
         return ids != null && ids.size() == 1 && UUID_FORMAT.matcher(ids.getFirst()).matches()
-                ? new MailId(UUID.fromString(ids.getFirst()))
+                ? new EmailId(UUID.fromString(ids.getFirst()))
                 : null;
     }
 
@@ -90,5 +90,5 @@ record SesEvent(
 
     record Recipient(@Nullable String emailAddress) {}
 
-    record SentMail(@Nullable Map<String, List<String>> tags) {}
+    record SentEmail(@Nullable Map<String, List<String>> tags) {}
 }

@@ -43,7 +43,7 @@ class SesNotificationController {
                     """
                     Authenticated by an Amazon SNS signature instead of a token. The message must
                     have been signed within the last two hours, for a topic in
-                    `winemall.mail.feedback.topics`. A permanent bounce or a complaint suppresses
+                    `winemall.email.feedback.topics`. A permanent bounce or a complaint suppresses
                     the address. A rejected message has no effect. SNS retries after a 503.
                     """)
     @PermitAll
@@ -75,7 +75,7 @@ class SesNotificationController {
     }
 
     /// Returns empty for a message that is not JSON, because SES tests a new topic with plain text.
-    private Optional<MailFeedback> feedback(String event) {
+    private Optional<EmailFeedback> feedback(String event) {
         try {
             return Optional.ofNullable(json.readValue(event, SesEvent.class))
                     .flatMap(SesEvent::feedback);

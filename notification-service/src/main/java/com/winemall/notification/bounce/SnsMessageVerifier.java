@@ -67,7 +67,7 @@ class SnsMessageVerifier {
     SnsMessageVerifier(FeedbackSettings settings, Environment environment, Clock clock) {
         if (settings.endpoint() != null && !LocalMall.isOn(environment)) {
             throw new InvalidSettingException(
-                    "winemall.mail.feedback.endpoint",
+                    "winemall.email.feedback.endpoint",
                     "is for the local mall only",
                     "Remove it: certificates come from Amazon");
         }
@@ -83,7 +83,7 @@ class SnsMessageVerifier {
             var arn = TOPIC.matcher(topic);
             if (!arn.matches()) {
                 throw new InvalidSettingException(
-                        "winemall.mail.feedback.topics",
+                        "winemall.email.feedback.topics",
                         "has " + topic + ", which is not the ARN of an SNS topic",
                         "Set the ARNs that SNS shows");
             }
@@ -211,7 +211,7 @@ class SnsMessageVerifier {
 
     /// @param topics the ARNs of the accepted SNS topics
     /// @param endpoint the URL of the SNS simulator for local runs
-    @ConfigurationProperties("winemall.mail.feedback")
+    @ConfigurationProperties("winemall.email.feedback")
     record FeedbackSettings(@DefaultValue List<String> topics, @Nullable URI endpoint) {
 
         FeedbackSettings {

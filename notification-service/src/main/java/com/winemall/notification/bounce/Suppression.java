@@ -1,6 +1,6 @@
 package com.winemall.notification.bounce;
 
-import com.winemall.notification.mail.MailId;
+import com.winemall.notification.email.EmailId;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ record Suppression(
         String address,
         Cause cause,
         String detail,
-        @Nullable MailId notificationId,
+        @Nullable EmailId notificationId,
         Instant since,
         @Nullable Instant liftedAt,
         @Nullable String liftedBy,

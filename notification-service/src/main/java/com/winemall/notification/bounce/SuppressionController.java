@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets administrators list and lift the suppressions of addresses. `MailClaimRepository` reads the
+/// Lets administrators list and lift the suppressions of addresses. `EmailClaimRepository` reads the
 /// same table to decide whether an email may be sent.
 @RestController
 @RequestMapping("/api/notifications/suppressions")
@@ -57,7 +57,7 @@ class SuppressionController {
         return suppressions.list(address, inForce, paging);
     }
 
-    /// Lifting does not send the mails that were suppressed before. An operator can resend them.
+    /// Lifting does not send the emails that were suppressed before. An operator can resend them.
     ///
     /// @param id the suppression ID
     @Operation(

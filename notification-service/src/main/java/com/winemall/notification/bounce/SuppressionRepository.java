@@ -18,8 +18,8 @@ class SuppressionRepository {
 
     private static final String SELECT =
             """
-            select id, address, cause, detail, mail_id as notification_id, since, lifted_at, lifted_by, lifted_reason
-            from mail_suppression
+            select id, address, cause, detail, email_id as notification_id, since, lifted_at, lifted_by, lifted_reason
+            from email_suppression
             """;
     private static final String FILTER =
             """
@@ -52,7 +52,7 @@ class SuppressionRepository {
                         .query(RecordMapper.of(Suppression.class))
                         .list();
         long total =
-                jdbc.sql(paging.countQuery("from mail_suppression " + FILTER))
+                jdbc.sql(paging.countQuery("from email_suppression " + FILTER))
                         .param("address", address)
                         .param("inForce", inForce)
                         .query(Long.class)
@@ -71,7 +71,7 @@ class SuppressionRepository {
     boolean lift(UUID id, String by, String reason) {
         return jdbc.sql(
                                 """
-                                update mail_suppression
+                                update email_suppression
                                 set lifted_at = :now, lifted_by = :by, lifted_reason = :reason
                                 where id = :id and lifted_at is null
                                 """)

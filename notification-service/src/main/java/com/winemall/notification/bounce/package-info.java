@@ -1,6 +1,6 @@
 /// Bounces and complaints. Amazon SES reports them through Amazon SNS; an address with a permanent
-/// bounce or a complaint gets no further mails until an operator lifts its suppression.
-@ApplicationModule(allowedDependencies = {"mail", "sending"})
+/// bounce or a complaint gets no further emails until an operator lifts its suppression.
+@ApplicationModule(allowedDependencies = {"email", "sending"})
 @NullMarked
 package com.winemall.notification.bounce;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param replacement what replaces the text when it is erased; null if the property is removed
 public record PersonalField(List<String> path, @Nullable String replacement) {
 
-    public static List<PersonalField> of(MailKind kind) {
+    public static List<PersonalField> of(EmailKind kind) {
         return in(kind.contentType(), List.of()).toList();
     }
 

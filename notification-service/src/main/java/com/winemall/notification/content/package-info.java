@@ -1,4 +1,4 @@
-/// The kinds of mails, and the variables that each kind gives to its template.
+/// The kinds of emails, and the variables that each kind gives to its template.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.notification.content;

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.Language;
-import com.winemall.notification.content.MailKind;
-import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.sending.AttachmentClient;
-import com.winemall.notification.sending.ClaimedMail;
+import com.winemall.notification.sending.ClaimedEmail;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalNotices.LegalNotice;
 import com.winemall.settings.Merchant;
@@ -62,26 +62,26 @@ class ContractFileClient implements AttachmentClient {
     }
 
     @Override
-    public List<Attachment> of(ClaimedMail mail) throws UnavailableException {
-        if (mail.kind() != MailKind.ORDER_PAID) {
+    public List<Attachment> of(ClaimedEmail email) throws UnavailableException {
+        if (email.kind() != EmailKind.ORDER_PAID) {
             return List.of();
         }
         var contract =
-                JsonMapper.shared().readValue(mail.content(), OrderMail.OrderPaid.class).contract();
+                JsonMapper.shared().readValue(email.content(), OrderEmail.OrderPaid.class).contract();
         if (contract.replaces() != null) {
             return List.of();
         }
         var shop = settings.get();
-        var language = mail.recipient().language();
+        var language = email.recipient().language();
         List<Attachment> found = new ArrayList<>();
         var version = contract.termsVersion();
         if (version != null) {
-            add(found, mail, version, () -> terms(version, language));
+            add(found, email, version, () -> terms(version, language));
         }
-        add(found, mail, shop.merchant(), () -> withdrawalForm(shop.merchant(), language));
+        add(found, email, shop.merchant(), () -> withdrawalForm(shop.merchant(), language));
         for (var notice : shop.notices().shownUnder(shop.law())) {
             if (notice.kind().display() == PrescribedNotice.Display.EXPANDABLE) {
-                add(found, mail, notice, () -> artwork(notice, language));
+                add(found, email, notice, () -> artwork(notice, language));
             }
         }
         return List.copyOf(found);
@@ -89,9 +89,9 @@ class ContractFileClient implements AttachmentClient {
 
     /// @param source the value that the file is built from, apart from the language
     private void add(
-            List<Attachment> found, ClaimedMail mail, Object source, Supplier<Attachment> build)
+            List<Attachment> found, ClaimedEmail email, Object source, Supplier<Attachment> build)
             throws UnavailableException {
-        var key = new Key(source, mail.recipient().language());
+        var key = new Key(source, email.recipient().language());
         var future = files.get(key, (_, _) -> load(build));
         var result = future.join();
         if (result instanceof Result.Found(var file)) {
@@ -105,8 +105,8 @@ class ContractFileClient implements AttachmentClient {
                             .formatted(cause));
         }
         log.atWarn()
-                .addKeyValue("mailId", mail.id())
-                .addKeyValue("orderId", mail.cause())
+                .addKeyValue("emailId", email.id())
+                .addKeyValue("orderId", email.cause())
                 .log("terms or notice not found; order confirmation is sent without the file");
     }
 
@@ -131,7 +131,7 @@ class ContractFileClient implements AttachmentClient {
                 current != null && current.version().equals(version)
                         ? current.text()
                         : lookups().terms(version);
-        // Some mail filters take further dots for a hidden extension.
+        // Some email filters take further dots for a hidden extension.
         var name = TEXTS.get(language, "terms.file", version.replace('.', '-'));
         return textFile(
                 name, TEXTS.get(language, "terms.heading", version) + "\n\n" + text.in(language));

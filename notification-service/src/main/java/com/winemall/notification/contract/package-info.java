@@ -1,5 +1,5 @@
 /// The legal documents that are attached to an order confirmation.
-@ApplicationModule(allowedDependencies = {"content", "mail", "provider", "sending"})
+@ApplicationModule(allowedDependencies = {"content", "email", "provider", "sending"})
 @NullMarked
 package com.winemall.notification.contract;
 

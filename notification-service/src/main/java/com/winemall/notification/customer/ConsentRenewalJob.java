@@ -4,10 +4,10 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.notification.content.AccountMail;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.content.AccountEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailRepository;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.time.Instant;
@@ -26,19 +26,19 @@ public class ConsentRenewalJob {
     private static final int YEARS = 2;
 
     /// Thousands of imported consents may have the same date. They are spread out, so that they
-    /// delay no mail about an order.
-    private static final int MAILS_PER_RUN = 10;
+    /// delay no email about an order.
+    private static final int EMAILS_PER_RUN = 10;
 
-    /// The mail is due before the anniversary, with time left to work through such a backlog.
+    /// The email is due before the anniversary, with time left to work through such a backlog.
     private static final int DAYS_EARLY = 3;
 
     private final JdbcClient jdbc;
-    private final MailRepository mails;
+    private final EmailRepository emails;
     private final Clock clock;
 
-    ConsentRenewalJob(JdbcClient jdbc, MailRepository mails, Clock clock) {
+    ConsentRenewalJob(JdbcClient jdbc, EmailRepository emails, Clock clock) {
         this.jdbc = jdbc;
-        this.mails = mails;
+        this.emails = emails;
         this.clock = clock;
     }
 
@@ -56,7 +56,7 @@ public class ConsentRenewalJob {
 
     @Scheduled(fixedDelayString = "10s", initialDelayString = "1m")
     @Transactional
-    public void writeDueMails() {
+    public void writeDueEmails() {
         var now = clock.instant();
         var due =
                 jdbc.sql(
@@ -66,13 +66,13 @@ public class ConsentRenewalJob {
                                 order by consent_renewal_at limit :max for update skip locked
                                 """)
                         .param("now", utc(now))
-                        .param("max", MAILS_PER_RUN)
+                        .param("max", EMAILS_PER_RUN)
                         .query(RecordMapper.of(Due.class))
                         .list();
         if (due.isEmpty()) {
             return;
         }
-        mails.write(due.stream().map(this::mail).toList());
+        emails.write(due.stream().map(this::email).toList());
         jdbc.sql(
                         """
                         update customer set consent_renewal_at = renewed.next
@@ -84,13 +84,13 @@ public class ConsentRenewalJob {
                 .update();
     }
 
-    private Mail mail(Due due) {
-        return new Mail(
-                mails.newId(),
+    private Email email(Due due) {
+        return new Email(
+                emails.newId(),
                 due.id() + "/consent/" + due.consentRenewalAt(),
                 null,
                 new Addressee.Customer(new CustomerId(due.id())),
-                new AccountMail.ConsentRenewal(due.marketingConsentAt()));
+                new AccountEmail.ConsentRenewal(due.marketingConsentAt()));
     }
 
     record Due(UUID id, Instant marketingConsentAt, Instant consentRenewalAt) {}

@@ -20,7 +20,7 @@ class CustomerAudit {
                            'PROFILE ' || left(encode(sha256(convert_to(concat_ws(
                                ' ', email, name, lower(locale), groups, unconfirmed,
                                marketing_consent_at is not null), 'UTF8')), 'hex'), 16),
-                           (select kind from mail
+                           (select kind from email
                             where cause = customer.id::text and kind = 'BECAME_VIP' limit 1)], null)
                        end as items
                 from customer

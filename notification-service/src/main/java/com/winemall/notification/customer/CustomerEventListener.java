@@ -6,13 +6,13 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent;
-import com.winemall.notification.content.AccountMail;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailRecipientRepository;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.MailRetention;
+import com.winemall.notification.content.AccountEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailLockRepository;
+import com.winemall.notification.email.EmailRecipientRepository;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailRetention;
 import com.winemall.notification.reminder.ReminderRepository;
 import com.winemall.notification.restock.RestockSubscriptionRepository;
 import com.winemall.notification.webhook.CustomerWebhookPublisher;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Keeps the read model of customers, confirms their decisions about marketing and an erasure by
-/// staff, and writes a mail to new VIPs.
+/// staff, and writes an email to new VIPs.
 @Component
 class CustomerEventListener extends BatchListener<UserEvent> {
 
@@ -39,10 +39,10 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     private final RestockSubscriptionRepository subscriptions;
     private final ReminderRepository reminders;
     private final PersonalDataEraser eraser;
-    private final MailRepository mails;
-    private final MailRecipientRepository recipients;
-    private final MailRetention retention;
-    private final MailLockRepository locks;
+    private final EmailRepository emails;
+    private final EmailRecipientRepository recipients;
+    private final EmailRetention retention;
+    private final EmailLockRepository locks;
     private final CustomerWebhookPublisher webhooks;
 
     CustomerEventListener(
@@ -50,17 +50,17 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             RestockSubscriptionRepository subscriptions,
             ReminderRepository reminders,
             PersonalDataEraser eraser,
-            MailRepository mails,
-            MailRecipientRepository recipients,
-            MailRetention retention,
-            MailLockRepository locks,
+            EmailRepository emails,
+            EmailRecipientRepository recipients,
+            EmailRetention retention,
+            EmailLockRepository locks,
             CustomerWebhookPublisher webhooks) {
         super(Topics.USER_EVENTS, "customer");
         this.customers = customers;
         this.subscriptions = subscriptions;
         this.reminders = reminders;
         this.eraser = eraser;
-        this.mails = mails;
+        this.emails = emails;
         this.recipients = recipients;
         this.retention = retention;
         this.locks = locks;
@@ -71,7 +71,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     protected void handle(List<UserEvent> events) {
         var left = only(UserEvent.CustomerLeft.class, events);
         if (left.isEmpty()) {
-            locks.lock(MailLockRepository.Group.CUSTOMERS);
+            locks.lock(EmailLockRepository.Group.CUSTOMERS);
         } else {
             locks.lockAll();
             webhooks.store(left);
@@ -94,23 +94,23 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             recipients.drop(changed.left());
             eraser.erase(changed.left());
         }
-        mails.write(events.stream().flatMap(this::mails).toList());
+        emails.write(events.stream().flatMap(this::emails).toList());
     }
 
-    private Stream<Mail> mails(UserEvent event) {
+    private Stream<Email> emails(UserEvent event) {
         return switch (event) {
-            case UserEvent.CustomerBecameVip it when !retention.keepsMailsOf(it.at()) ->
+            case UserEvent.CustomerBecameVip it when !retention.keepsEmailsOf(it.at()) ->
                     Stream.empty();
-            // The cause is the customer's id, so each customer gets this mail once, whichever order
+            // The cause is the customer's id, so each customer gets this email once, whichever order
             // made them a VIP.
             case UserEvent.CustomerBecameVip(var id, _, var orderId, _) ->
                     Stream.of(
-                            new Mail(
-                                    mails.newId(),
+                            new Email(
+                                    emails.newId(),
                                     id.toString(),
                                     null,
                                     new Addressee.Customer(id),
-                                    new AccountMail.BecameVip(orderId)));
+                                    new AccountEmail.BecameVip(orderId)));
 
             case UserEvent.CustomerRegistered it ->
                     confirmation(it.customerId(), it.accountState(), it.at());
@@ -121,42 +121,42 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     }
 
     /// The cause does not begin with the customer ID. Otherwise a redelivered event would
-    /// [delete][MailRetention#forgetAddresses] this email and send it again.
-    private Stream<Mail> erasureConfirmation(UserEvent.CustomerLeft left) {
+    /// [delete][EmailRetention#forgetAddresses] this email and send it again.
+    private Stream<Email> erasureConfirmation(UserEvent.CustomerLeft left) {
         var contact = left.contact();
         if (contact == null
                 || !Boolean.TRUE.equals(left.sendConfirmation())
-                || !retention.keepsMailsOf(left.at())) {
+                || !retention.keepsEmailsOf(left.at())) {
             return Stream.empty();
         }
         return Stream.of(
-                new Mail(
-                        mails.newId(),
+                new Email(
+                        emails.newId(),
                         "erasure/" + left.customerId(),
                         null,
                         new Addressee.Address(
                                 contact.email(), Languages.closestTo(contact.locale())),
-                        new AccountMail.AccountDeleted(left.at())));
+                        new AccountEmail.AccountDeleted(left.at())));
     }
 
     /// Every later event about the customer repeats their decision. The cause makes sure that it is
-    /// confirmed once, and an old decision is left out because its mail may have been deleted.
-    private Stream<Mail> confirmation(CustomerId id, AccountState accountState, Instant eventAt) {
+    /// confirmed once, and an old decision is left out because its email may have been deleted.
+    private Stream<Email> confirmation(CustomerId id, AccountState accountState, Instant eventAt) {
         var decision = accountState.marketing();
         if (decision == null
                 || decision.imported()
-                || !retention.keepsMailsOf(decision.at())
+                || !retention.keepsEmailsOf(decision.at())
                 || decision.at().plus(CONFIRMED_WITHIN).isBefore(eventAt)) {
             return Stream.empty();
         }
         return Stream.of(
-                new Mail(
-                        mails.newId(),
+                new Email(
+                        emails.newId(),
                         id + "/consent/" + decision.at(),
                         null,
                         new Addressee.Customer(id),
                         decision.agreed()
-                                ? new AccountMail.ConsentGiven(decision.at())
-                                : new AccountMail.ConsentWithdrawn(decision.at())));
+                                ? new AccountEmail.ConsentGiven(decision.at())
+                                : new AccountEmail.ConsentWithdrawn(decision.at())));
     }
 }

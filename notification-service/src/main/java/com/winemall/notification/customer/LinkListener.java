@@ -2,14 +2,14 @@ package com.winemall.notification.customer;
 
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.LinkRequest;
-import com.winemall.notification.content.AccountMail;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.StaffMail.SecurityNotice;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailListener;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.MailRetention;
+import com.winemall.notification.content.AccountEmail;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.StaffEmail.SecurityNotice;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailListener;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailRetention;
 import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.settings.Languages;
 import com.winemall.tokens.Role;
@@ -21,32 +21,32 @@ import org.springframework.stereotype.Component;
 /// Queues the emails with a link that confirms an address, logs in, resets a password, claims an
 /// account or accepts an invitation, and the notices of a new passkey and for the administrators.
 @Component
-class LinkListener extends MailListener<LinkRequest> {
+class LinkListener extends EmailListener<LinkRequest> {
 
     private final AdministratorNoticeJob notices;
-    private final MailRepository mails;
+    private final EmailRepository emails;
     private final CustomerRepository customers;
 
     LinkListener(
             AdministratorNoticeJob notices,
-            MailRepository mails,
+            EmailRepository emails,
             CustomerRepository customers,
-            MailRetention retention) {
+            EmailRetention retention) {
         super(Topics.USER_LINKS, "links", retention);
         this.notices = notices;
-        this.mails = mails;
+        this.emails = emails;
         this.customers = customers;
     }
 
-    /// A former customer gets no link, because its mail would store the address again.
+    /// A former customer gets no link, because its email would store the address again.
     @Override
     protected void handle(List<LinkRequest> requests) {
         only(LinkRequest.SecurityChangeMade.class, requests).forEach(this::tellAdministrators);
         var former = customers.whoLeft(requests.stream().map(LinkRequest::customerId).toList());
-        mails.write(
+        emails.write(
                 requests.stream()
                         .filter(it -> !former.contains(it.customerId()))
-                        .flatMap(this::mails)
+                        .flatMap(this::emails)
                         .toList());
     }
 
@@ -58,49 +58,49 @@ class LinkListener extends MailListener<LinkRequest> {
                 it.formerAdministrator());
     }
 
-    private Stream<Mail> mails(LinkRequest request) {
+    private Stream<Email> emails(LinkRequest request) {
         return switch (request) {
             case LinkRequest.EmailConfirmationRequested it -> {
                 var cause = it.customerId() + "/" + it.at();
                 yield Stream.concat(
-                        mail(
+                        email(
                                 cause,
                                 address(it.email(), it.locale()),
-                                new AccountMail.EmailConfirmation(it.token())),
+                                new AccountEmail.EmailConfirmation(it.token())),
                         Optional.ofNullable(it.previousEmail())
                                 .map(previous -> address(previous, it.locale()))
                                 .stream()
                                 .flatMap(to ->
-                                        mail(cause, to, AccountMail.EmailChange.to(it.email()))));
+                                        email(cause, to, AccountEmail.EmailChange.to(it.email()))));
             }
             case LinkRequest.PasswordResetRequested it ->
-                    mail(
+                    email(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
-                            new AccountMail.PasswordReset(it.token()));
+                            new AccountEmail.PasswordReset(it.token()));
             case LinkRequest.AccountClaimRequested it ->
-                    mail(
+                    email(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
                             it.toGroup()
-                                    ? new AccountMail.AccountInvitation(it.token())
-                                    : new AccountMail.AccountClaim(it.token()));
+                                    ? new AccountEmail.AccountInvitation(it.token())
+                                    : new AccountEmail.AccountClaim(it.token()));
             case LinkRequest.LoginLinkRequested it ->
-                    mail(
+                    email(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
-                            new AccountMail.LoginLink(it.token()));
+                            new AccountEmail.LoginLink(it.token()));
             case LinkRequest.PasskeyAdded it ->
-                    mail(
+                    email(
                             it.customerId() + "/" + it.at(),
                             new Addressee.Customer(it.customerId()),
-                            new AccountMail.PasskeyAdded(it.at()));
+                            new AccountEmail.PasskeyAdded(it.at()));
             case LinkRequest.SecurityChangeMade _ -> Stream.empty();
             case LinkRequest.StaffInvited it ->
-                    mail(
+                    email(
                             it.customerId() + "/" + it.at(),
                             address(it.email(), it.locale()),
-                            new AccountMail.StaffInvitation(it.token()));
+                            new AccountEmail.StaffInvitation(it.token()));
         };
     }
 
@@ -108,7 +108,7 @@ class LinkListener extends MailListener<LinkRequest> {
         return new Addressee.Address(email, Languages.closestTo(locale));
     }
 
-    private Stream<Mail> mail(String cause, Addressee to, MailContent content) {
-        return Stream.of(new Mail(mails.newId(), cause, null, to, content));
+    private Stream<Email> email(String cause, Addressee to, EmailContent content) {
+        return Stream.of(new Email(emails.newId(), cause, null, to, content));
     }
 }

@@ -1,7 +1,7 @@
 /// Names, addresses, languages, groups and consents of customers, as a read model of user-service's
 /// events.
 @ApplicationModule(
-        allowedDependencies = {"content", "mail", "reminder", "restock", "staff", "webhook"})
+        allowedDependencies = {"content", "email", "reminder", "restock", "staff", "webhook"})
 @NullMarked
 package com.winemall.notification.customer;
 

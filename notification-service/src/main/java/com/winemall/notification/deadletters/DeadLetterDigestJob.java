@@ -2,10 +2,10 @@ package com.winemall.notification.deadletters;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.notification.content.StaffMail.DeadLetters;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.content.StaffEmail.DeadLetters;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailRepository;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.messaging.deadletter.WaitingLettersApi;
@@ -24,15 +24,15 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.web.client.RestClientException;
 
-/// Asks all services for their dead letters, and writes a mail to operations within a minute of the
-/// first one, and then every hour. The time of the next mail is in a row that all instances share.
+/// Asks all services for their dead letters, and writes an email to operations within a minute of the
+/// first one, and then every hour. The time of the next email is in a row that all instances share.
 @Component
 class DeadLetterDigestJob {
 
     private static final Logger log = LoggerFactory.getLogger(DeadLetterDigestJob.class);
 
     private final ServiceClientFactory clients;
-    private final MailRepository mails;
+    private final EmailRepository emails;
     private final DigestSettings settings;
     private final TransactionOperations transaction;
     private final JdbcClient jdbc;
@@ -40,13 +40,13 @@ class DeadLetterDigestJob {
 
     DeadLetterDigestJob(
             ServiceClientFactory clients,
-            MailRepository mails,
+            EmailRepository emails,
             DigestSettings settings,
             TransactionOperations transaction,
             JdbcClient jdbc,
             Clock clock) {
         this.clients = clients;
-        this.mails = mails;
+        this.emails = emails;
         this.settings = settings;
         this.transaction = transaction;
         this.jdbc = jdbc;
@@ -100,7 +100,7 @@ class DeadLetterDigestJob {
                 .toList();
     }
 
-    /// Does nothing if another instance has written the mail.
+    /// Does nothing if another instance has written the email.
     private void write(DeadLetters found) {
         int claimed =
                 jdbc.sql(
@@ -112,9 +112,9 @@ class DeadLetterDigestJob {
                         .param("now", utc(clock.instant()))
                         .update();
         if (claimed == 1) {
-            var id = mails.newId();
+            var id = emails.newId();
             var to = new Addressee.Staff(settings.operationsAddress());
-            mails.write(List.of(new Mail(id, "dead-letters/" + id, null, to, found)));
+            emails.write(List.of(new Email(id, "dead-letters/" + id, null, to, found)));
         }
     }
 

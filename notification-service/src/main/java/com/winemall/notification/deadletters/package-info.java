@@ -1,5 +1,5 @@
-/// An hourly mail to operations while dead letters are waiting.
-@ApplicationModule(allowedDependencies = {"content", "mail"})
+/// An hourly email to operations while dead letters are waiting.
+@ApplicationModule(allowedDependencies = {"content", "email"})
 @NullMarked
 package com.winemall.notification.deadletters;
 

@@ -1,13 +1,13 @@
 package com.winemall.notification.history;
 
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.MailQueryRepository;
-import com.winemall.notification.mail.MailQueryRepository.MailSummary;
-import com.winemall.notification.mail.MailResendRepository;
-import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.MailStatus;
-import com.winemall.notification.template.MailPreviewRenderer;
+import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.EmailQueryRepository;
+import com.winemall.notification.email.EmailQueryRepository.EmailSummary;
+import com.winemall.notification.email.EmailResendRepository;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.EmailStatus;
+import com.winemall.notification.template.EmailPreviewRenderer;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
 import com.winemall.starter.web.Caller;
@@ -32,24 +32,24 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets support staff search and resend mails, and customers list their own.
+/// Lets support staff search and resend emails, and customers list their own.
 @RestController
 @RequestMapping("/api/notifications")
 class NotificationController {
 
     private static final Logger log = LoggerFactory.getLogger(NotificationController.class);
 
-    private final MailResendRepository resends;
-    private final MailQueryRepository queries;
-    private final MailPreviewRenderer texts;
-    private final MailSettings settings;
+    private final EmailResendRepository resends;
+    private final EmailQueryRepository queries;
+    private final EmailPreviewRenderer texts;
+    private final EmailSettings settings;
     private final CurrentSettings shop;
 
     NotificationController(
-            MailResendRepository resends,
-            MailQueryRepository queries,
-            MailPreviewRenderer texts,
-            MailSettings settings,
+            EmailResendRepository resends,
+            EmailQueryRepository queries,
+            EmailPreviewRenderer texts,
+            EmailSettings settings,
             CurrentSettings shop) {
         this.resends = resends;
         this.queries = queries;
@@ -73,26 +73,26 @@ class NotificationController {
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping
-    PageOf<MailSummary> list(
+    PageOf<EmailSummary> list(
             @RequestParam(required = false) @Nullable UUID orderId,
             @RequestParam(required = false) @Nullable String recipient,
-            @RequestParam(required = false) @Nullable MailStatus status,
+            @RequestParam(required = false) @Nullable EmailStatus status,
             @Valid Paging paging) {
         var filter =
-                new MailQueryRepository.Filter(
+                new EmailQueryRepository.Filter(
                         orderId == null ? null : orderId.toString(), recipient, status, null);
         var page = queries.list(filter, paging);
         return PageOf.of(page, paging, () -> queries.count(filter, paging));
     }
 
-    /// The caller's own mails.
+    /// The caller's own emails.
     @Operation(
             summary = "List your emails",
             description = "Returns only emails addressed to the current user.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/mine")
-    PageOf<MailSummary> own(Caller caller, @Valid Paging paging) {
-        var filter = MailQueryRepository.Filter.of(caller.id());
+    PageOf<EmailSummary> own(Caller caller, @Valid Paging paging) {
+        var filter = EmailQueryRepository.Filter.of(caller.id());
         return PageOf.of(queries.list(filter, paging), paging, () -> queries.count(filter, paging));
     }
 
@@ -108,19 +108,19 @@ class NotificationController {
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/text")
-    MailText text(@PathVariable UUID id) {
-        var mail = queries.content(new MailId(id)).orElseThrow(() -> notFound(id));
-        if (mail.sentText() != null) {
-            return new MailText(mail.sentText());
+    EmailText text(@PathVariable UUID id) {
+        var email = queries.content(new EmailId(id)).orElseThrow(() -> notFound(id));
+        if (email.sentText() != null) {
+            return new EmailText(email.sentText());
         }
         var language =
-                mail.language() == null
+                email.language() == null
                         ? settings.staffLanguageIn(shop.get())
-                        : shop.get().languageFor(Languages.closestTo(mail.language()));
-        return new MailText(texts.read(mail.kind(), mail.json(), mail.name(), language));
+                        : shop.get().languageFor(Languages.closestTo(email.language()));
+        return new EmailText(texts.read(email.kind(), email.json(), email.name(), language));
     }
 
-    /// The only way that a second mail is sent for one cause.
+    /// The only way that a second email is sent for one cause.
     ///
     /// @param id the email ID
     @Operation(
@@ -128,7 +128,7 @@ class NotificationController {
             description =
                     """
                     Returns `WRONG_STATUS` unless the email is `SENT`, `FAILED`, `IN_DOUBT` or
-                    `SUPPRESSED`, and for a reminder past its deadline. Returns `MAIL_OUTDATED` if a
+                    `SUPPRESSED`, and for a reminder past its deadline. Returns `EMAIL_OUTDATED` if a
                     later email supersedes it, as when a payment request is followed by a newer one
                     or its order is paid or ends.
                     """)
@@ -136,32 +136,32 @@ class NotificationController {
     @ProblemCodes({
         "404 NOT_FOUND",
         "409 ADDRESS_SUPPRESSED",
-        "409 MAIL_OUTDATED",
+        "409 EMAIL_OUTDATED",
         "409 WRONG_STATUS"
     })
     @PostMapping("/{id}/resend")
     @ResponseStatus(HttpStatus.ACCEPTED)
-    MailSummary resend(@PathVariable UUID id, Caller caller) {
-        var mailId = new MailId(id);
-        if (queries.isOutdated(mailId)) {
+    EmailSummary resend(@PathVariable UUID id, Caller caller) {
+        var emailId = new EmailId(id);
+        if (queries.isOutdated(emailId)) {
             throw new ProblemException(
-                    NotificationProblem.MAIL_OUTDATED,
+                    NotificationProblem.EMAIL_OUTDATED,
                     "A later email has replaced this one; resend that one instead");
         }
-        boolean due = resends.resend(mailId, caller.name());
-        var mail = queries.find(mailId).orElseThrow(() -> notFound(id));
+        boolean due = resends.resend(emailId, caller.name());
+        var email = queries.find(emailId).orElseThrow(() -> notFound(id));
         if (due) {
-            log.atInfo().addKeyValue("mailId", id).log("email resend requested");
-            return mail;
+            log.atInfo().addKeyValue("emailId", id).log("email resend requested");
+            return email;
         }
-        throw queries.isSuppressed(mailId)
+        throw queries.isSuppressed(emailId)
                 ? new ProblemException(
                         NotificationProblem.ADDRESS_SUPPRESSED,
                         "Lift the suppression of its address first")
                 : new ProblemException(
                         NotificationProblem.WRONG_STATUS,
                         "The email cannot be resent in status %s, or has expired"
-                                .formatted(mail.status()));
+                                .formatted(email.status()));
     }
 
     private static ProblemException notFound(UUID id) {
@@ -171,5 +171,5 @@ class NotificationController {
     /// The content of an email.
     ///
     /// @param text the plain-text body, without codes or link tokens
-    record MailText(String text) {}
+    record EmailText(String text) {}
 }

@@ -1,5 +1,5 @@
-/// The HTTP API that shows what became of mails, sends one again, and sends a test mail.
-@ApplicationModule(allowedDependencies = {"content", "mail", "template"})
+/// The HTTP API that shows what became of emails, sends one again, and sends a test email.
+@ApplicationModule(allowedDependencies = {"content", "email", "template"})
 @NullMarked
 package com.winemall.notification.history;
 

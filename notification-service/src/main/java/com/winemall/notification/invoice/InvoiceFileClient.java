@@ -1,10 +1,10 @@
 package com.winemall.notification.invoice;
 
-import com.winemall.notification.content.MailKind;
-import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.sending.AttachmentClient;
-import com.winemall.notification.sending.ClaimedMail;
+import com.winemall.notification.sending.ClaimedEmail;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.InvoiceLookupApi;
@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 class InvoiceFileClient implements AttachmentClient {
 
     /// Without this limit, an order-service that hangs could occupy all of the sender's threads,
-    /// and other mails would wait.
+    /// and other emails would wait.
     static final int CALLS_MAX = 8;
 
     private static final long WAIT_MILLIS_MAX = 500;
@@ -37,14 +37,14 @@ class InvoiceFileClient implements AttachmentClient {
     }
 
     @Override
-    public List<Attachment> of(ClaimedMail mail) throws UnavailableException {
-        if (mail.kind() == MailKind.ORDER_PAID) {
-            var paid = JsonMapper.shared().readValue(mail.content(), OrderMail.OrderPaid.class);
+    public List<Attachment> of(ClaimedEmail email) throws UnavailableException {
+        if (email.kind() == EmailKind.ORDER_PAID) {
+            var paid = JsonMapper.shared().readValue(email.content(), OrderEmail.OrderPaid.class);
             return attachment(paid.attachedInvoice(), paid.invoiceNumber());
         }
-        if (mail.kind() == MailKind.INVOICE_ISSUED) {
+        if (email.kind() == EmailKind.INVOICE_ISSUED) {
             var invoice =
-                    JsonMapper.shared().readValue(mail.content(), OrderMail.InvoiceIssued.class);
+                    JsonMapper.shared().readValue(email.content(), OrderEmail.InvoiceIssued.class);
             return attachment(invoice.attachedInvoice(), invoice.number());
         }
         return List.of();

@@ -4,14 +4,14 @@ import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailListener;
-import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.UnsentMailRepository;
+import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailListener;
+import com.winemall.notification.email.EmailLockRepository;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailRetention;
+import com.winemall.notification.email.UnsentEmailRepository;
 import com.winemall.notification.webhook.InvoiceWebhookPublisher;
 import java.time.Clock;
 import java.time.Duration;
@@ -19,29 +19,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Writes a mail and a webhook for each invoice and credit note.
+/// Writes an email and a webhook for each invoice and credit note.
 @Component
-class InvoiceListener extends MailListener<InvoiceIssued> {
+class InvoiceListener extends EmailListener<InvoiceIssued> {
 
     /// The email of an enclosed invoice is only a fallback. The sender withdraws it once the
     /// confirmation has delivered the invoice (ADR 111).
     private static final Duration FALLBACK_DELAY = Duration.ofMinutes(5);
 
-    private final MailRepository mails;
-    private final UnsentMailRepository unsent;
+    private final EmailRepository emails;
+    private final UnsentEmailRepository unsent;
     private final Clock clock;
     private final InvoiceWebhookPublisher webhooks;
-    private final MailLockRepository locks;
+    private final EmailLockRepository locks;
 
     InvoiceListener(
-            MailRepository mails,
-            UnsentMailRepository unsent,
+            EmailRepository emails,
+            UnsentEmailRepository unsent,
             Clock clock,
             InvoiceWebhookPublisher webhooks,
-            MailLockRepository locks,
-            MailRetention retention) {
+            EmailLockRepository locks,
+            EmailRetention retention) {
         super(Topics.ORDER_INVOICES, "invoices", retention);
-        this.mails = mails;
+        this.emails = emails;
         this.unsent = unsent;
         this.clock = clock;
         this.webhooks = webhooks;
@@ -56,21 +56,21 @@ class InvoiceListener extends MailListener<InvoiceIssued> {
         var enclosed =
                 unsent.encloseInConfirmations(
                         invoices.stream().filter(it -> it.corrects() == null).toList(), now);
-        var fallback = new Mail.Schedule(now.plus(FALLBACK_DELAY), null);
-        mails.write(
+        var fallback = new Email.Schedule(now.plus(FALLBACK_DELAY), null);
+        emails.write(
                 invoices.stream()
-                        .map(it -> mail(it, enclosed.contains(it.invoiceId()) ? fallback : null))
+                        .map(it -> email(it, enclosed.contains(it.invoiceId()) ? fallback : null))
                         .toList());
     }
 
-    /// The cause begins with the order's id, so that staff find the mail among those of the order.
-    private Mail mail(InvoiceIssued invoice, Mail.@Nullable Schedule schedule) {
-        return new Mail(
-                mails.newId(),
+    /// The cause begins with the order's id, so that staff find the email among those of the order.
+    private Email email(InvoiceIssued invoice, Email.@Nullable Schedule schedule) {
+        return new Email(
+                emails.newId(),
                 invoice.orderId() + "/invoice/" + invoice.invoiceId(),
                 null,
                 new Addressee.Customer(invoice.customerId()),
-                new OrderMail.InvoiceIssued(
+                new OrderEmail.InvoiceIssued(
                         invoice.orderId(),
                         invoice.number(),
                         invoice.kind() == InvoiceKind.CREDIT_NOTE,

@@ -1,5 +1,5 @@
-/// The mails with an invoice or a credit note.
-@ApplicationModule(allowedDependencies = {"content", "mail", "provider", "sending", "webhook"})
+/// The emails with an invoice or a credit note.
+@ApplicationModule(allowedDependencies = {"content", "email", "provider", "sending", "webhook"})
 @NullMarked
 package com.winemall.notification.invoice;
 

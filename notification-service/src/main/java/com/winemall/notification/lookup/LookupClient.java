@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
-/// Asks order-service about sales, and product-service about wines. No Kafka listener and no mail
+/// Asks order-service about sales, and product-service about wines. No Kafka listener and no email
 /// about an order depends on these calls. Do not make them in a transaction.
 ///
 /// Each method throws the [ProblemException] `SERVICE_UNAVAILABLE` if it gets no usable answer.

@@ -2,7 +2,7 @@ package com.winemall.notification.lookup;
 
 import com.winemall.contracts.Units;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.content.Quantity;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.WineLookup;
@@ -10,40 +10,40 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Turns what was looked up into the parts of a mail.
+/// Turns what was looked up into the parts of an email.
 public final class SaleContentFactory {
 
     private SaleContentFactory() {}
 
     /// Returns null if the release admits every account.
-    public static NoticeMail.@Nullable AccountLimits limits(SaleLookup sale) {
+    public static NoticeEmail.@Nullable AccountLimits limits(SaleLookup sale) {
         return sale.confirmedBefore() == null && !sale.boughtBefore()
                 ? null
-                : new NoticeMail.AccountLimits(sale.confirmedBefore(), sale.boughtBefore());
+                : new NoticeEmail.AccountLimits(sale.confirmedBefore(), sale.boughtBefore());
     }
 
     /// Returns the sale's wines at its prices. Do not call this in a transaction, because it calls
     /// product-service.
-    public static List<NoticeMail.ShownWine> shown(SaleLookup sale, LookupClient lookups) {
+    public static List<NoticeEmail.ShownWine> shown(SaleLookup sale, LookupClient lookups) {
         return sale.items().stream()
                 .flatMap(item -> lookups.wine(item.productId()).map(it -> shown(it, item)).stream())
                 .toList();
     }
 
-    /// Returns null for a sale of one wine, whose mails have the title of that wine.
+    /// Returns null for a sale of one wine, whose emails have the title of that wine.
     public static @Nullable String offerName(SaleLookup sale) {
         return sale.items().size() > 1 ? sale.name() : null;
     }
 
-    public static NoticeMail.ShownWine shownAt(WineLookup wine, long unitPrice) {
+    public static NoticeEmail.ShownWine shownAt(WineLookup wine, long unitPrice) {
         return shown(wine, new SaleLookup.Item(wine.id(), unitPrice, null));
     }
 
-    private static NoticeMail.ShownWine shown(WineLookup wine, SaleLookup.Item item) {
+    private static NoticeEmail.ShownWine shown(WineLookup wine, SaleLookup.Item item) {
         var price = new Amount(Objects.requireNonNullElse(item.price(), wine.price()));
         var packSize = wine.packSize() > 1 ? wine.packSize() : null;
         var supply = item.supply();
-        return new NoticeMail.ShownWine(
+        return new NoticeEmail.ShownWine(
                 wine.id(),
                 wine.title(),
                 price,
@@ -51,7 +51,7 @@ public final class SaleContentFactory {
                 packSize,
                 supply == null
                         ? null
-                        : new NoticeMail.Supply(
+                        : new NoticeEmail.Supply(
                                 new Quantity(new Units(supply.quantity()), packSize),
                                 new Quantity(new Units(supply.perCustomer()), packSize)));
     }

@@ -29,7 +29,7 @@ class NewOrderRecipientController {
         this.recipients = recipients;
     }
 
-    /// Who gets a mail for each paid order.
+    /// Who gets an email for each paid order.
     @Operation(
             summary = "List new order notification recipients",
             description = "Returns up to 5 addresses that are notified of each paid order.")
@@ -39,7 +39,7 @@ class NewOrderRecipientController {
         return new Recipients(recipients.all());
     }
 
-    /// An empty list ends these mails.
+    /// An empty list ends these emails.
     @Operation(
             summary = "Set new order notification recipients",
             description =

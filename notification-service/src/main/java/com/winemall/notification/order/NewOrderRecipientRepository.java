@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The addresses of staff that get a mail for each paid order.
+/// The addresses of staff that get an email for each paid order.
 @Repository
 class NewOrderRecipientRepository {
 

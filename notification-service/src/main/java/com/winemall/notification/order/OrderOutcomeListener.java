@@ -8,17 +8,17 @@ import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.MailListener;
-import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailQueryRepository;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.OrderReminderRepository;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.EmailListener;
+import com.winemall.notification.email.EmailLockRepository;
+import com.winemall.notification.email.EmailQueryRepository;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailRetention;
+import com.winemall.notification.email.OrderReminderRepository;
 import com.winemall.notification.restock.RestockNoticeService;
 import com.winemall.notification.webhook.OrderWebhookPublisher;
 import com.winemall.settings.CurrentSettings;
@@ -38,34 +38,34 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Mails about orders that wait for their payment or have ended.
+/// Emails about orders that wait for their payment or have ended.
 @Component
-class OrderOutcomeListener extends MailListener<OrderOutcome> {
+class OrderOutcomeListener extends EmailListener<OrderOutcome> {
 
     private final OrderWebhookPublisher webhooks;
-    private final MailRepository mails;
+    private final EmailRepository emails;
     private final OrderReminderRepository reminders;
-    private final WinnerMailReportJob winners;
-    private final MailQueryRepository queries;
+    private final WinnerEmailReportJob winners;
+    private final EmailQueryRepository queries;
     private final RestockNoticeService notices;
     private final CurrentSettings shop;
     private final Clock clock;
-    private final MailLockRepository locks;
+    private final EmailLockRepository locks;
 
     OrderOutcomeListener(
             OrderWebhookPublisher webhooks,
-            MailRepository mails,
+            EmailRepository emails,
             OrderReminderRepository reminders,
-            WinnerMailReportJob winners,
-            MailQueryRepository queries,
+            WinnerEmailReportJob winners,
+            EmailQueryRepository queries,
             RestockNoticeService notices,
             CurrentSettings shop,
             Clock clock,
-            MailRetention retention,
-            MailLockRepository locks) {
-        super(Topics.ORDER_OUTCOMES, "mail", retention);
+            EmailRetention retention,
+            EmailLockRepository locks) {
+        super(Topics.ORDER_OUTCOMES, "email", retention);
         this.webhooks = webhooks;
-        this.mails = mails;
+        this.emails = emails;
         this.reminders = reminders;
         this.winners = winners;
         this.queries = queries;
@@ -92,36 +92,36 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
     @Override
     protected void handle(List<OrderOutcome> outcomes) {
         var deadlines = missedDeadlines(outcomes);
-        List<Mail> wanted = new ArrayList<>();
-        Map<MailId, OrderCanceled> outOfStock = new HashMap<>();
-        Map<MailId, OrderId> paymentRequests = new HashMap<>();
+        List<Email> wanted = new ArrayList<>();
+        Map<EmailId, OrderCanceled> outOfStock = new HashMap<>();
+        Map<EmailId, OrderId> paymentRequests = new HashMap<>();
         Set<String> settled = new HashSet<>();
         for (var outcome : outcomes) {
-            var content = OutcomeMailFactory.contentOf(outcome, deadlines.get(outcome.orderId()));
+            var content = OutcomeEmailFactory.contentOf(outcome, deadlines.get(outcome.orderId()));
             if (content == null) {
                 continue;
             }
-            var mail =
-                    mail(
+            var email =
+                    email(
                             outcome,
-                            content instanceof OrderMail.PaymentRequest it
+                            content instanceof OrderEmail.PaymentRequest it
                                     ? it.writtenAt(clock.instant())
                                     : content,
                             scheduleOf(outcome));
-            wanted.add(mail);
+            wanted.add(email);
             if (outcome instanceof OrderCompleted completed) {
-                paymentRequests.put(mail.id(), completed.orderId());
+                paymentRequests.put(email.id(), completed.orderId());
                 reminder(completed).ifPresent(wanted::add);
             } else if (outcome instanceof OrderCanceled canceled
-                    && content instanceof OrderMail.OutOfStock) {
+                    && content instanceof OrderEmail.OutOfStock) {
                 // An order that was out of stock never had a reminder, so its cause need not be
                 // settled.
-                outOfStock.put(mail.id(), canceled);
+                outOfStock.put(email.id(), canceled);
             } else if (outcome instanceof OrderCanceled) {
-                settled.add(mail.cause());
+                settled.add(email.cause());
             }
         }
-        var written = mails.write(wanted);
+        var written = emails.write(wanted);
         winners.watch(wanted.stream().filter(it -> written.contains(it.id())).toList());
         outOfStock.keySet().retainAll(written);
         paymentRequests.keySet().retainAll(written);
@@ -134,20 +134,20 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
 
     /// A customer at a checkout gets the payment request only after abandoning it. All other emails
     /// are due at once.
-    private Mail.@Nullable Schedule scheduleOf(OrderOutcome outcome) {
+    private Email.@Nullable Schedule scheduleOf(OrderOutcome outcome) {
         return outcome instanceof OrderCompleted it && isAtCheckout(it)
-                ? Mail.Schedule.afterCheckout(clock.instant(), it.paymentDueAt())
+                ? Email.Schedule.afterCheckout(clock.instant(), it.paymentDueAt())
                 : null;
     }
 
     /// In a short payment window, the delayed payment request is the only reminder.
-    private Optional<Mail> reminder(OrderCompleted order) {
+    private Optional<Email> reminder(OrderCompleted order) {
         if (isAtCheckout(order) && !hasLongWindow(order)) {
             return Optional.empty();
         }
-        return Mail.Schedule.ofPaymentReminder(
+        return Email.Schedule.ofPaymentReminder(
                         order.paymentDueAt(), shop.get().zone(), clock.instant())
-                .map(schedule -> mail(order, OutcomeMailFactory.reminderOf(order), schedule));
+                .map(schedule -> email(order, OutcomeEmailFactory.reminderOf(order), schedule));
     }
 
     /// Waitlists and ballots serve customers who are away, and so may a sale with a long window.
@@ -162,9 +162,9 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
     }
 
     /// The deadlines of orders that were not paid or not collected in time, from an outcome of the
-    /// same poll or from the mail that told the customer.
+    /// same poll or from the email that told the customer.
     private Map<OrderId, Instant> missedDeadlines(List<OrderOutcome> outcomes) {
-        // If an overdue order has no mail with a pick-up deadline, the shop was too late and not
+        // If an overdue order has no email with a pick-up deadline, the shop was too late and not
         // the customer.
         var deadlines = queries.pickupDeadlines(ended(outcomes, CancelReason.OVERDUE));
         var unpaid = ended(outcomes, CancelReason.PAYMENT_TIMEOUT);
@@ -184,11 +184,11 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
                 .collect(Collectors.toSet());
     }
 
-    private Mail mail(OrderOutcome outcome, MailContent content, Mail.@Nullable Schedule schedule) {
-        return new Mail(
-                mails.newId(),
+    private Email email(OrderOutcome outcome, EmailContent content, Email.@Nullable Schedule schedule) {
+        return new Email(
+                emails.newId(),
                 outcome.orderId().toString(),
-                new Mail.Source("order-orchestrator", outcome.version()),
+                new Email.Source("order-orchestrator", outcome.version()),
                 new Addressee.Customer(outcome.customerId()),
                 content,
                 schedule);

@@ -7,17 +7,17 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.MailListener;
-import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.MailRetention;
-import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.OrderReminderRepository;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.EmailListener;
+import com.winemall.notification.email.EmailLockRepository;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailRetention;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.OrderReminderRepository;
 import com.winemall.notification.webhook.OrderWebhookPublisher;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.messaging.Outgoing;
@@ -33,35 +33,35 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Mails about orders that are paid, sent, collected or refunded, and to the merchant about
+/// Emails about orders that are paid, sent, collected or refunded, and to the merchant about
 /// payments that need a decision.
 @Component
-class OrderProgressListener extends MailListener<OrderEvent> {
+class OrderProgressListener extends EmailListener<OrderEvent> {
 
     private static final String SOURCE = "order-service";
 
     private final OrderWebhookPublisher webhooks;
-    private final MailRepository mails;
+    private final EmailRepository emails;
     private final OrderReminderRepository reminders;
-    private final MailSettings settings;
+    private final EmailSettings settings;
     private final CurrentSettings shop;
     private final NewOrderRecipientRepository recipients;
     private final Clock clock;
-    private final MailLockRepository locks;
+    private final EmailLockRepository locks;
 
     OrderProgressListener(
             OrderWebhookPublisher webhooks,
-            MailRepository mails,
+            EmailRepository emails,
             OrderReminderRepository reminders,
-            MailSettings settings,
+            EmailSettings settings,
             CurrentSettings shop,
             NewOrderRecipientRepository recipients,
             Clock clock,
-            MailRetention retention,
-            MailLockRepository locks) {
+            EmailRetention retention,
+            EmailLockRepository locks) {
         super(Topics.ORDER_EVENTS, "orders", retention);
         this.webhooks = webhooks;
-        this.mails = mails;
+        this.emails = emails;
         this.reminders = reminders;
         this.shop = shop;
         this.settings = settings;
@@ -89,16 +89,16 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         reminders.unsettle(owing(events));
         var notReady = events.stream().filter(OrderProgressListener::endsReadiness).toList();
         notReady.forEach(
-                it -> reminders.deleteReminder(OrderMailCauses.pickupCauseOf(it), it.version()));
-        mails.write(
+                it -> reminders.deleteReminder(OrderEmailCauses.pickupCauseOf(it), it.version()));
+        emails.write(
                 Stream.concat(
                                 events.stream()
                                         .filter(it -> !isWithdrawn(it, notReady))
-                                        .flatMap(this::mails),
+                                        .flatMap(this::emails),
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
         only(OrderEvent.StoreMoved.class, events)
-                .forEach(it -> reminders.moveReminder(OrderMailCauses.pickupCauseOf(it), it));
+                .forEach(it -> reminders.moveReminder(OrderEmailCauses.pickupCauseOf(it), it));
         replaceReminders(only(OrderEvent.PaymentMethodChosen.class, events));
         only(OrderEvent.PaymentRequestRevised.class, events).forEach(reminders::reviseAmount);
         reminders.postponeRequestsToPay(only(OrderEvent.PaymentPageOpened.class, events));
@@ -109,15 +109,15 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                         .toList());
     }
 
-    /// Writes the customers' mails for events that never arrived, and makes up for what these
+    /// Writes the customers' emails for events that never arrived, and makes up for what these
     /// events do to reminders.
     void writeMissing(List<RepublishedEvent> republished) {
         var events = republished.stream().map(RepublishedEvent::event).toList();
         lockOrdersOf(events.stream());
         settle(events);
-        mails.write(
+        emails.write(
                 republished.stream()
-                        .flatMap(it -> toCustomer(it.event(), OrderMailCauses.causeOf(it)))
+                        .flatMap(it -> toCustomer(it.event(), OrderEmailCauses.causeOf(it)))
                         .toList());
         reminders.extendPickups(only(OrderEvent.OrderReady.class, events));
     }
@@ -144,27 +144,27 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         reminders.withdrawRequestsToPay(latest.keySet());
         latest.forEach(
                 (order, choice) -> reminders.deleteReminder(order.toString(), choice.version()));
-        mails.write(latest.values().stream().flatMap(this::reminderToPay).toList());
+        emails.write(latest.values().stream().flatMap(this::reminderToPay).toList());
     }
 
-    private Stream<Mail> reminderToPay(OrderEvent.PaymentMethodChosen choice) {
-        return Mail.Schedule.ofOfflinePaymentReminder(
+    private Stream<Email> reminderToPay(OrderEvent.PaymentMethodChosen choice) {
+        return Email.Schedule.ofOfflinePaymentReminder(
                 choice.paymentDueAt(), shop.get().zone(), clock.instant())
                 .map(schedule ->
                         paymentReminder(
                                 choice,
                                 choice.customerId(),
-                                OrderMailFactory.reminderOf(choice),
+                                OrderEmailFactory.reminderOf(choice),
                                 schedule))
                 .stream();
     }
 
-    private Mail paymentReminder(
-            OrderEvent event, CustomerId customer, MailContent content, Mail.Schedule schedule) {
-        return new Mail(
-                mails.newId(),
+    private Email paymentReminder(
+            OrderEvent event, CustomerId customer, EmailContent content, Email.Schedule schedule) {
+        return new Email(
+                emails.newId(),
                 event.orderId().toString(),
-                new Mail.Source(SOURCE, event.version()),
+                new Email.Source(SOURCE, event.version()),
                 new Addressee.Customer(customer),
                 content,
                 schedule);
@@ -198,7 +198,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         for (var event : events) {
             if (event instanceof OrderEvent.MoneyRecorded money && money.missing() > 0) {
                 owing.add(event.orderId());
-            } else if (OrderMailCauses.endsReminder(event)) {
+            } else if (OrderEmailCauses.endsReminder(event)) {
                 owing.remove(event.orderId());
             }
         }
@@ -210,18 +210,18 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         if (event instanceof OrderEvent.MoneyRecorded money && money.movedTo() != null) {
             return Stream.of(money.movedTo().toString());
         }
-        if (!OrderMailCauses.endsReminder(event)) {
+        if (!OrderEmailCauses.endsReminder(event)) {
             return Stream.of();
         }
         var order = event.orderId().toString();
         return event instanceof OrderEvent.OrderCollected
                         || event instanceof OrderEvent.OrderCancelRequested
-                ? Stream.of(order, OrderMailCauses.pickupCauseOf(event))
+                ? Stream.of(order, OrderEmailCauses.pickupCauseOf(event))
                 : Stream.of(order);
     }
 
-    private Stream<Mail> mails(OrderEvent event) {
-        var forMerchant = OrderMailFactory.forMerchant(event);
+    private Stream<Email> emails(OrderEvent event) {
+        var forMerchant = OrderEmailFactory.forMerchant(event);
         if (forMerchant != null) {
             var address = shop.get().merchant().email();
             // A shop that is being set up has no address of its own yet.
@@ -230,24 +230,24 @@ class OrderProgressListener extends MailListener<OrderEvent> {
             }
             var to = new Addressee.Staff(address);
             return Stream.of(
-                    new Mail(
-                            mails.newId(),
+                    new Email(
+                            emails.newId(),
                             event.orderId() + "/" + event.version(),
                             null,
                             to,
                             forMerchant));
         }
-        return toCustomer(event, OrderMailCauses.causeOf(event));
+        return toCustomer(event, OrderEmailCauses.causeOf(event));
     }
 
-    private Stream<Mail> toCustomer(OrderEvent event, String cause) {
+    private Stream<Email> toCustomer(OrderEvent event, String cause) {
         var progress =
-                Optional.ofNullable(OrderMailFactory.mailOf(event))
+                Optional.ofNullable(OrderEmailFactory.emailOf(event))
                         .map(found ->
-                                new Mail(
-                                        mails.newId(),
+                                new Email(
+                                        emails.newId(),
                                         cause,
-                                        new Mail.Source(SOURCE, event.version()),
+                                        new Email.Source(SOURCE, event.version()),
                                         new Addressee.Customer(found.customer()),
                                         found.content(),
                                         scheduleOf(event)))
@@ -260,14 +260,14 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                 : progress;
     }
 
-    private Mail.@Nullable Schedule scheduleOf(OrderEvent event) {
+    private Email.@Nullable Schedule scheduleOf(OrderEvent event) {
         if (event instanceof OrderEvent.OrderPaid paid && awaitsInvoice(paid)) {
-            return Mail.Schedule.afterInvoicing(clock.instant());
+            return Email.Schedule.afterInvoicing(clock.instant());
         }
         // A customer who pays online has often changed the order at checkout, and is about to pay.
         return event instanceof OrderEvent.PaymentRequestRevised it
                 ? onlineDeadline(it)
-                        .map(deadline -> Mail.Schedule.afterCheckout(clock.instant(), deadline))
+                        .map(deadline -> Email.Schedule.afterCheckout(clock.instant(), deadline))
                         .orElse(null)
                 : null;
     }
@@ -282,7 +282,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     }
 
     /// An address is not told of orders that were paid before it was added.
-    private Stream<Mail> newOrders(List<OrderEvent.OrderPaid> paid) {
+    private Stream<Email> newOrders(List<OrderEvent.OrderPaid> paid) {
         if (paid.isEmpty()) {
             return Stream.empty();
         }
@@ -290,46 +290,46 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                 .flatMap(to ->
                         paid.stream()
                                 .filter(it -> !it.paidAt().isBefore(to.getValue()))
-                                .map(it -> newOrder(mails.newId(), it, to.getKey())));
+                                .map(it -> newOrder(emails.newId(), it, to.getKey())));
     }
 
-    /// The mail about a pick-up waits like a reminder, so that the hand-over of an order that is
+    /// The email about a pick-up waits like a reminder, so that the hand-over of an order that is
     /// paid at the counter withdraws it.
-    static Mail newOrder(MailId id, OrderEvent.OrderPaid paid, String to) {
+    static Email newOrder(EmailId id, OrderEvent.OrderPaid paid, String to) {
         boolean isPickup = paid.purchase().storeName() != null;
-        return new Mail(
+        return new Email(
                 id,
                 isPickup
-                        ? OrderMailCauses.pickupCauseOf(paid)
+                        ? OrderEmailCauses.pickupCauseOf(paid)
                         : paid.orderId() + "/" + paid.version(),
                 null,
                 new Addressee.Staff(to),
-                OrderMailFactory.newOrder(paid),
-                isPickup ? Mail.Schedule.afterPickupPayment(paid.paidAt()) : null);
+                OrderEmailFactory.newOrder(paid),
+                isPickup ? Email.Schedule.afterPickupPayment(paid.paidAt()) : null);
     }
 
     /// An order whose short payment window was extended has no reminder yet.
-    private Stream<Mail> reminder(OrderEvent.PaymentRequestRevised request) {
+    private Stream<Email> reminder(OrderEvent.PaymentRequestRevised request) {
         var deadline = onlineDeadline(request).orElse(null);
         if (deadline == null) {
             return Stream.empty();
         }
-        var content = new OrderMail.PaymentReminder(request.orderId(), deadline);
-        return Mail.Schedule.ofPaymentReminder(deadline, shop.get().zone(), clock.instant())
+        var content = new OrderEmail.PaymentReminder(request.orderId(), deadline);
+        return Email.Schedule.ofPaymentReminder(deadline, shop.get().zone(), clock.instant())
                 .map(schedule -> paymentReminder(request, request.customerId(), content, schedule))
                 .stream();
     }
 
-    private Stream<Mail> reminder(OrderEvent.OrderReady ready) {
-        return Mail.Schedule.ofReminder(
+    private Stream<Email> reminder(OrderEvent.OrderReady ready) {
+        return Email.Schedule.ofReminder(
                 ready.collectBy(), settings.pickupReminderLead(), clock.instant())
                 .map(schedule ->
-                        new Mail(
-                                mails.newId(),
-                                OrderMailCauses.pickupCauseOf(ready),
-                                new Mail.Source(SOURCE, ready.version()),
+                        new Email(
+                                emails.newId(),
+                                OrderEmailCauses.pickupCauseOf(ready),
+                                new Email.Source(SOURCE, ready.version()),
                                 new Addressee.Customer(ready.customerId()),
-                                OrderMailFactory.reminderOf(ready),
+                                OrderEmailFactory.reminderOf(ready),
                                 schedule))
                 .stream();
     }

@@ -1,5 +1,5 @@
-/// Mails about orders: which messages lead to a mail, and what it contains.
-@ApplicationModule(allowedDependencies = {"content", "mail", "restock", "webhook"})
+/// Emails about orders: which messages lead to an email, and what it contains.
+@ApplicationModule(allowedDependencies = {"content", "email", "restock", "webhook"})
 @NullMarked
 package com.winemall.notification.order;
 

@@ -2,7 +2,7 @@ package com.winemall.notification.provider;
 
 import org.jspecify.annotations.Nullable;
 
-/// A file in a mail.
+/// A file in an email.
 ///
 /// @param fileName the file name, in ASCII
 /// @param contentId the ID for a `cid:` URL, if the file is shown inline. Email clients block

@@ -1,9 +1,9 @@
 package com.winemall.notification.provider;
 
-/// Sends mails through an e-mail provider.
+/// Sends emails through an email provider.
 public interface EmailGateway {
 
-    /// Returns within [MailSettings#sendTimeout]. Reasons in the result never contain the
+    /// Returns within [EmailSettings#sendTimeout]. Reasons in the result never contain the
     /// recipient's address.
-    SendResult send(Email email);
+    SendResult send(RenderedEmail email);
 }

@@ -2,7 +2,7 @@ package com.winemall.notification.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.email.EmailSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.InvalidSettingException;
 import jakarta.mail.internet.AddressException;
@@ -10,7 +10,7 @@ import jakarta.mail.internet.InternetAddress;
 import java.io.UncheckedIOException;
 import java.io.UnsupportedEncodingException;
 
-/// The sender of all mails: the address in `winemall.mail.from`, under the shop's present name. A
+/// The sender of all emails: the address in `winemall.email.from`, under the shop's present name. A
 /// name in that setting is ignored, so that a renamed shop does not write under its old one.
 public final class FromAddress {
 
@@ -18,12 +18,12 @@ public final class FromAddress {
     private final CurrentSettings shop;
 
     /// @throws InvalidSettingException if the address is missing or malformed
-    public FromAddress(MailSettings settings, CurrentSettings shop) {
+    public FromAddress(EmailSettings settings, CurrentSettings shop) {
         try {
             this.address = new InternetAddress(settings.requireFrom(), true).getAddress();
         } catch (AddressException _) {
             throw new InvalidSettingException(
-                    "winemall.mail.from",
+                    "winemall.email.from",
                     "is not an email address",
                     "Write it like shop@example.com");
         }

@@ -6,10 +6,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
-/// Stands in for the mail provider of a shop that has none yet. Mails wait as they do during an
+/// Stands in for the email provider of a shop that has none yet. Emails wait as they do during an
 /// outage, and the console shows the reason with each of them.
 @Component
-@ConditionalOnProperty(name = Providers.MAIL, havingValue = "NONE")
+@ConditionalOnProperty(name = Providers.EMAIL, havingValue = "NONE")
 class MissingEmailGateway implements EmailGateway {
 
     private static final Logger log = LoggerFactory.getLogger(MissingEmailGateway.class);
@@ -19,7 +19,7 @@ class MissingEmailGateway implements EmailGateway {
     }
 
     @Override
-    public SendResult send(Email email) {
+    public SendResult send(RenderedEmail email) {
         return new SendResult.Postponed("no email provider is configured");
     }
 }

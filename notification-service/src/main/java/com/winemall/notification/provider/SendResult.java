@@ -1,6 +1,6 @@
 package com.winemall.notification.provider;
 
-/// What the e-mail provider did with a mail.
+/// What the email provider did with an email.
 public sealed interface SendResult {
 
     /// @param messageId the provider's id
@@ -9,10 +9,10 @@ public sealed interface SendResult {
     /// Not sent; a later attempt may succeed: a rate limit, an outage.
     record Postponed(String reason) implements SendResult {}
 
-    /// Not sent; the provider will never accept this mail.
+    /// Not sent; the provider will never accept this email.
     record Failed(String reason) implements SendResult {}
 
-    /// Not sent, because the recipient's address does not exist. Later mails to it are suppressed.
+    /// Not sent, because the recipient's address does not exist. Later emails to it are suppressed.
     record Bounced(String reason) implements SendResult {}
 
     /// The request left, and no answer came: the provider may have sent it.

@@ -1,5 +1,5 @@
-/// Sends one rendered mail through Amazon SES or an SMTP server, and reports what became of it.
-@ApplicationModule(allowedDependencies = {"content", "mail"})
+/// Sends one rendered email through Amazon SES or an SMTP server, and reports what became of it.
+@ApplicationModule(allowedDependencies = {"content", "email"})
 @NullMarked
 package com.winemall.notification.provider;
 

@@ -1,17 +1,17 @@
 package com.winemall.notification.reminder;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.NoticeMail.ShownWine;
-import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.NoticeEmail.ShownWine;
+import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.lookup.LookupClient;
 import com.winemall.notification.lookup.SaleContentFactory;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.UnsentMailRepository;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailLockRepository;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.UnsentEmailRepository;
 import com.winemall.notification.reminder.ReminderPlan.Wanted;
 import com.winemall.notification.reminder.ReminderPlan.Written;
 import com.winemall.notification.reminder.ReminderRepository.Watched;
@@ -33,7 +33,7 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Compares the reminders with the releases that order-service has now. A reminder is written only
 /// shortly before it is sent, so it follows a release that was moved without any message about the
-/// move. All instances run this polling job, and repeating a run writes no second mail.
+/// move. All instances run this polling job, and repeating a run writes no second email.
 @Component
 public class ReminderJob {
 
@@ -41,26 +41,26 @@ public class ReminderJob {
 
     private final ReminderRepository reminders;
     private final LookupClient lookups;
-    private final MailRepository mails;
-    private final UnsentMailRepository unsentMails;
-    private final MailSettings settings;
+    private final EmailRepository emails;
+    private final UnsentEmailRepository unsentEmails;
+    private final EmailSettings settings;
     private final TransactionOperations transaction;
     private final Clock clock;
-    private final MailLockRepository locks;
+    private final EmailLockRepository locks;
 
     ReminderJob(
             ReminderRepository reminders,
             LookupClient lookups,
-            MailRepository mails,
-            UnsentMailRepository unsentMails,
-            MailSettings settings,
+            EmailRepository emails,
+            UnsentEmailRepository unsentEmails,
+            EmailSettings settings,
             TransactionOperations transaction,
             Clock clock,
-            MailLockRepository locks) {
+            EmailLockRepository locks) {
         this.reminders = reminders;
         this.lookups = lookups;
-        this.mails = mails;
-        this.unsentMails = unsentMails;
+        this.emails = emails;
+        this.unsentEmails = unsentEmails;
         this.settings = settings;
         this.transaction = transaction;
         this.clock = clock;
@@ -89,11 +89,11 @@ public class ReminderJob {
         List<ShownWine> wines =
                 interested > 0 ? SaleContentFactory.shown(release, lookups) : List.of();
         transaction.executeWithoutResult(_ -> {
-            locks.lock(MailLockRepository.Group.RELEASES);
+            locks.lock(EmailLockRepository.Group.RELEASES);
             reminders.watch(release);
             var written = reminders.written(release.id());
             var wanted = plan.wanted(reminders.interested(release.id(), release.wines()), written);
-            unsentMails.deleteWaiting(ReminderPlan.toDelete(wanted, written));
+            unsentEmails.deleteWaiting(ReminderPlan.toDelete(wanted, written));
             if (!wines.isEmpty()) {
                 write(plan, wines, ReminderPlan.toWrite(wanted, written));
             }
@@ -102,7 +102,7 @@ public class ReminderJob {
 
     private void write(ReminderPlan plan, List<ShownWine> wines, List<Wanted> due) {
         var written =
-                mails.write(due.stream().map(it -> plan.mail(mails.newId(), it, wines)).toList());
+                emails.write(due.stream().map(it -> plan.email(emails.newId(), it, wines)).toList());
         if (!written.isEmpty()) {
             log.atInfo()
                     .addKeyValue("saleId", plan.release().id())
@@ -122,7 +122,7 @@ public class ReminderJob {
         var lastOpening = release.map(SaleLookup::lastOpening).orElse(watched.lastOpening());
         var cancellation =
                 clock.instant().isBefore(lastOpening)
-                        ? new OfferMail.SaleCancelled(
+                        ? new OfferEmail.SaleCancelled(
                                 watched.name(),
                                 release.map(SaleLookup::cancellationMessage).orElse(null),
                                 watched.wines().size() > 1
@@ -134,9 +134,9 @@ public class ReminderJob {
                         : null;
         var plan = release.map(it -> new ReminderPlan(it, Duration.ZERO, clock.instant()));
         transaction.executeWithoutResult(_ -> {
-            locks.lock(MailLockRepository.Group.RELEASES);
+            locks.lock(EmailLockRepository.Group.RELEASES);
             var written = reminders.written(watched.id());
-            unsentMails.deleteWaiting(
+            unsentEmails.deleteWaiting(
                     written.stream().filter(Written::waiting).map(Written::id).toList());
             if (cancellation != null) {
                 tell(watched, plan, cancellation, reached(written));
@@ -147,21 +147,21 @@ public class ReminderJob {
 
     /// A customer with a restock notice knows of the release only if its reminder was sent. The
     /// cause is that of order-service's message, so a customer who has also taken part in the
-    /// release gets one mail.
+    /// release gets one email.
     ///
     /// @param plan the reminder plan; empty if the release was deleted
     private void tell(
             Watched release,
             Optional<ReminderPlan> plan,
-            MailContent cancellation,
+            EmailContent cancellation,
             Set<CustomerId> reached) {
-        mails.write(
+        emails.write(
                 reminders.interested(release.id(), release.wines()).stream()
                         .filter(it -> it.requested() || reached.contains(it.id()))
                         .filter(it -> plan.isEmpty() || plan.get().isCancelledFor(it))
                         .map(it ->
-                                new Mail(
-                                        mails.newId(),
+                                new Email(
+                                        emails.newId(),
                                         release.id() + "/notice/0",
                                         null,
                                         new Addressee.Customer(it.id()),

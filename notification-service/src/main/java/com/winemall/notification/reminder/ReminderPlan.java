@@ -3,11 +3,11 @@ package com.winemall.notification.reminder;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.lookup.SaleContentFactory;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailId;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailId;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// no longer right. Pure: no clock and no I/O.
 ///
 /// A customer is reminded shortly before the release opens to that customer. A customer who knows a
-/// time, from a mail or from asking for the reminder, is told at once when it changes.
+/// time, from an email or from asking for the reminder, is told at once when it changes.
 ///
 /// @param timeToSend how long the reminders of all customers take at the shop's rate
 record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
@@ -46,7 +46,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// After the time to pay, unpaid orders end and their units go to the waitlist.
     private static final Duration AFTER_PAYING = Duration.ofMinutes(10);
 
-    /// Returns the mails that should be waiting now, whether they are written or not.
+    /// Returns the emails that should be waiting now, whether they are written or not.
     ///
     /// @param written the oldest first
     List<Wanted> wanted(List<Interested> customers, List<Written> written) {
@@ -55,7 +55,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
         return customers.stream().flatMap(it -> next(it, last.get(it.id())).stream()).toList();
     }
 
-    /// A cause has the times that its mail names. It also has the id of the mail before it, so that
+    /// A cause has the times that its email names. It also has the id of the email before it, so that
     /// a return to an earlier time is told, too.
     private Optional<Wanted> next(Interested customer, @Nullable Written last) {
         var opening = openingFor(customer);
@@ -76,14 +76,14 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
         return Optional.of(new Wanted(customer, cause, moved));
     }
 
-    /// Returns the wanted mails that are not written yet.
+    /// Returns the wanted emails that are not written yet.
     static List<Wanted> toWrite(List<Wanted> wanted, List<Written> written) {
         var done = written.stream().map(Written::key).collect(Collectors.toSet());
         return wanted.stream().filter(it -> !done.contains(it.key())).toList();
     }
 
-    /// Returns the waiting mails that name a wrong time, or that are no longer wanted.
-    static List<MailId> toDelete(List<Wanted> wanted, List<Written> written) {
+    /// Returns the waiting emails that name a wrong time, or that are no longer wanted.
+    static List<EmailId> toDelete(List<Wanted> wanted, List<Written> written) {
         var right = wanted.stream().map(Wanted::key).collect(Collectors.toSet());
         return written.stream()
                 .filter(it -> it.waiting() && !right.contains(it.key()))
@@ -92,14 +92,14 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     }
 
     /// Returns whether a customer may be told that the release, which has ended, is cancelled. That
-    /// mail says that orders are refunded. Closing a release leaves its orders as they are, so it
+    /// email says that orders are refunded. Closing a release leaves its orders as they are, so it
     /// is not told to customers who could already enter.
     boolean isCancelledFor(Interested customer) {
         var earliest = release.openingFor(customer.grade(), customer.groups(), Instant.MIN);
         return release.cancellationMessage() != null || now.isBefore(earliest.at());
     }
 
-    Mail mail(MailId id, Wanted wanted, List<NoticeMail.ShownWine> wines) {
+    Email email(EmailId id, Wanted wanted, List<NoticeEmail.ShownWine> wines) {
         var customer = wanted.customer();
         var wine =
                 wines.stream()
@@ -108,7 +108,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                         .orElse(wines.getFirst());
         var opensAt = openingFor(customer).at();
         var content =
-                new NoticeMail.ReleaseReminder(
+                new NoticeEmail.ReleaseReminder(
                         release.id(),
                         wine,
                         opensAt,
@@ -120,13 +120,13 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                         wines.stream().filter(it -> !it.equals(wine)).toList(),
                         SaleContentFactory.offerName(release),
                         release.entriesUntil());
-        return new Mail(
+        return new Email(
                 id,
                 wanted.cause(),
                 null,
                 new Addressee.Customer(customer.id()),
                 content,
-                new Mail.Schedule(now, opensAt.plus(GRACE)));
+                new Email.Schedule(now, opensAt.plus(GRACE)));
     }
 
     /// Returns when the rush of the present opening ends, or empty if no opening is near. A blocked
@@ -178,13 +178,13 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
         }
     }
 
-    /// A reminder in the table `mail`.
+    /// A reminder in the table `email`.
     ///
     /// @param waiting true if it has not been claimed for sending
     /// @param sent true if it may have reached the customer
     /// @param at when it was written
     record Written(
-            MailId id,
+            EmailId id,
             CustomerId customer,
             String cause,
             boolean waiting,

@@ -181,7 +181,7 @@ public class ReminderRepository {
                         select id, customer_id as customer, cause, created_at as at,
                                status in ('WAITING_FOR_ADDRESS', 'PENDING') as waiting,
                                status in ('SENDING', 'SENT', 'IN_DOUBT') as sent
-                        from mail
+                        from email
                         where cause between :prefix and :prefix || 'z' and kind = 'RELEASE_REMINDER'
                         order by created_at
                         """)

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.lookup.LookupClient;
-import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.email.EmailSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.database.jdbc.RecordMapper;
@@ -36,7 +36,7 @@ public class RushGauges implements RetentionPolicyProvider {
     private final JdbcClient jdbc;
     private final ReminderRepository reminders;
     private final LookupClient lookups;
-    private final MailSettings mails;
+    private final EmailSettings emails;
     private final CurrentSettings shop;
     private final Clock clock;
 
@@ -46,7 +46,7 @@ public class RushGauges implements RetentionPolicyProvider {
             JdbcClient jdbc,
             ReminderRepository reminders,
             LookupClient lookups,
-            MailSettings mails,
+            EmailSettings emails,
             CurrentSettings shop,
             Clock clock,
             GaugePoller gauges,
@@ -54,7 +54,7 @@ public class RushGauges implements RetentionPolicyProvider {
         this.jdbc = jdbc;
         this.reminders = reminders;
         this.lookups = lookups;
-        this.mails = mails;
+        this.emails = emails;
         this.shop = shop;
         this.clock = clock;
         Gauge.builder("winemall.rush.releases", () -> expected.releases()).register(meters);
@@ -93,7 +93,7 @@ public class RushGauges implements RetentionPolicyProvider {
 
     private void storeIfNear(SaleLookup release) {
         long customers = reminders.countInterested(release.id(), release.wines());
-        new ReminderPlan(release, mails.timeToSend(customers), clock.instant())
+        new ReminderPlan(release, emails.timeToSend(customers), clock.instant())
                 .rushUntil(shop.get().timesToPay().paymentWindow())
                 .ifPresent(end -> store(release.id(), customers, end));
     }

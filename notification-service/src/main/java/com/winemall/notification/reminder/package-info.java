@@ -1,6 +1,6 @@
-/// Reminders of releases: one mail shortly before a release opens, to the customers who asked for
+/// Reminders of releases: one email shortly before a release opens, to the customers who asked for
 /// it, or who asked to hear of its wine.
-@ApplicationModule(allowedDependencies = {"content", "lookup", "mail"})
+@ApplicationModule(allowedDependencies = {"content", "lookup", "email"})
 @NullMarked
 package com.winemall.notification.reminder;
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param orderedAt the customer is told of restocks from then on
 record LostSale(CustomerId customerId, ProductId productId, Instant orderedAt) {
 
-    /// How long after a restock it is still worth a mail.
+    /// How long after a restock it is still worth an email.
     private static final Duration RECENT = Duration.ofHours(1);
 
     private static final int TIME_ORDERED = 7;

@@ -8,13 +8,13 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
-import com.winemall.notification.content.MailKind;
-import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.UnsentMailRepository;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailLockRepository;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.UnsentEmailRepository;
 import jakarta.validation.constraints.Min;
 import java.time.Clock;
 import java.util.Collection;
@@ -34,7 +34,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.validation.annotation.Validated;
 
 /// Manages restock notices. A notice ends when its customer orders the wine, after
-/// [RestockSettings#mailsMax] mails, or on request. It does not end just because other customers
+/// [RestockSettings#emailsMax] emails, or on request. It does not end just because other customers
 /// bought the restocked wine first.
 @Component
 public class RestockNoticeService {
@@ -43,34 +43,34 @@ public class RestockNoticeService {
     private static final int BATCH_MAX = 1_000;
 
     private final RestockSubscriptionRepository subscriptions;
-    private final MailRepository mails;
-    private final UnsentMailRepository unsentMails;
+    private final EmailRepository emails;
+    private final UnsentEmailRepository unsentEmails;
     private final RestockSettings settings;
     private final Clock clock;
-    private final MailLockRepository locks;
+    private final EmailLockRepository locks;
 
     RestockNoticeService(
             RestockSubscriptionRepository subscriptions,
-            MailRepository mails,
-            UnsentMailRepository unsentMails,
+            EmailRepository emails,
+            UnsentEmailRepository unsentEmails,
             RestockSettings settings,
             Clock clock,
-            MailLockRepository locks) {
+            EmailLockRepository locks) {
         this.subscriptions = subscriptions;
-        this.mails = mails;
-        this.unsentMails = unsentMails;
+        this.emails = emails;
+        this.unsentEmails = unsentEmails;
         this.settings = settings;
         this.clock = clock;
         this.locks = locks;
     }
 
-    /// Writes a mail to each subscriber of these products. Of several restocks of one product only
+    /// Writes an email to each subscriber of these products. Of several restocks of one product only
     /// the newest counts.
     void announce(Collection<StockReplenished> restocks) {
         if (restocks.isEmpty()) {
             return;
         }
-        locks.lock(MailLockRepository.Group.RESTOCKS);
+        locks.lock(EmailLockRepository.Group.RESTOCKS);
         Map<ProductId, StockReplenished> newest = new TreeMap<>();
         for (var restock : restocks) {
             newest.merge(
@@ -87,8 +87,8 @@ public class RestockNoticeService {
         List<CustomerId> customers = List.of();
         do {
             var after = customers.isEmpty() ? null : customers.getLast();
-            customers = subscriptions.notify(restock, after, BATCH_MAX, settings.mailsMax());
-            mails.write(customers.stream().map(customer -> mail(restock, customer)).toList());
+            customers = subscriptions.notify(restock, after, BATCH_MAX, settings.emailsMax());
+            emails.write(customers.stream().map(customer -> email(restock, customer)).toList());
             count += customers.size();
         } while (customers.size() == BATCH_MAX);
         log.atInfo()
@@ -99,7 +99,7 @@ public class RestockNoticeService {
     }
 
     /// Subscribes the customers of orders that were out of stock, if the settings say so. If the
-    /// product has come back meanwhile, they get a mail at once.
+    /// product has come back meanwhile, they get an email at once.
     ///
     /// @param canceled the cancelled orders whose customers had not been told before
     public void outOfStock(Collection<OrderCanceled> canceled) {
@@ -115,10 +115,10 @@ public class RestockNoticeService {
                 losses.stream()
                         .filter(loss -> loss.isRestockedBy(last.get(loss.productId()), now))
                         .collect(Collectors.toSet());
-        mails.write(
+        emails.write(
                 subscriptions.subscribe(losses, restocked).stream()
                         .map(loss ->
-                                mail(
+                                email(
                                         Objects.requireNonNull(last.get(loss.productId())),
                                         loss.customerId()))
                         .toList());
@@ -140,10 +140,10 @@ public class RestockNoticeService {
         }
     }
 
-    /// Ends the notice and withdraws mails that are not sent yet.
+    /// Ends the notice and withdraws emails that are not sent yet.
     @Transactional
     public void unsubscribe(CustomerId customer, ProductId product) {
-        locks.lock(MailLockRepository.Group.RESTOCKS);
+        locks.lock(EmailLockRepository.Group.RESTOCKS);
         subscriptions.unsubscribe(customer, product);
         withdraw(customer, product);
     }
@@ -154,7 +154,7 @@ public class RestockNoticeService {
     /// @return false if the customer had opted out before
     @Transactional
     public boolean optOut(CustomerId customer, ProductId product) {
-        locks.lock(MailLockRepository.Group.RESTOCKS);
+        locks.lock(EmailLockRepository.Group.RESTOCKS);
         boolean changed = subscriptions.optOut(customer, product);
         withdraw(customer, product);
         log.atInfo()
@@ -165,16 +165,16 @@ public class RestockNoticeService {
     }
 
     private void withdraw(CustomerId customer, ProductId product) {
-        unsentMails.withdraw(customer, MailKind.RESTOCK, causePrefix(product));
+        unsentEmails.withdraw(customer, EmailKind.RESTOCK, causePrefix(product));
     }
 
-    private Mail mail(StockReplenished restock, CustomerId customer) {
-        return new Mail(
-                mails.newId(),
+    private Email email(StockReplenished restock, CustomerId customer) {
+        return new Email(
+                emails.newId(),
                 causePrefix(restock.productId()) + restock.version(),
                 null,
                 new Addressee.Customer(customer),
-                new NoticeMail.Restock(restock.productId(), restock.title(), restock.available()));
+                new NoticeEmail.Restock(restock.productId(), restock.title(), restock.available()));
     }
 
     private static String causePrefix(ProductId product) {
@@ -183,11 +183,11 @@ public class RestockNoticeService {
 
     /// @param subscribeOutOfStock whether customers whose order was out of stock get a notice
     ///   without asking for it; in Korea that is advertising, which needs their consent
-    /// @param mailsMax the most mails that one notice sends; it ends earlier if the customer orders
+    /// @param emailsMax the most emails that one notice sends; it ends earlier if the customer orders
     ///   the wine
     @Validated
     @ConfigurationProperties("winemall.restock")
     record RestockSettings(
             @DefaultValue("false") boolean subscribeOutOfStock,
-            @DefaultValue("3") @Min(1) int mailsMax) {}
+            @DefaultValue("3") @Min(1) int emailsMax) {}
 }

@@ -128,20 +128,20 @@ public class RestockSubscriptionRepository {
     /// Subscribes the customers, except those who are already subscribed, have opted out, refuse
     /// marketing, or have left.
     ///
-    /// @param restocked the losses of products that have come back since; a mail is counted for
+    /// @param restocked the losses of products that have come back since; an email is counted for
     ///   them
-    /// @return new subscriptions for which a mail was counted
+    /// @return new subscriptions for which an email was counted
     List<LostSale> subscribe(List<LostSale> losses, Set<LostSale> restocked) {
         return jdbc.sql(
                         """
                         with subscribed as (
                             insert into restock_subscription (
-                                product_id, customer_id, state, ordered_at, mails, since)
+                                product_id, customer_id, state, ordered_at, emails, since)
                             select product_id, customer_id, 'SUBSCRIBED', min(ordered_at),
-                                   max(mails), :now
+                                   max(emails), :now
                             from unnest(:products::uuid[], :customers::uuid[],
-                                        :times::timestamptz[], :mails::integer[])
-                                 as loss (product_id, customer_id, ordered_at, mails)
+                                        :times::timestamptz[], :emails::integer[])
+                                 as loss (product_id, customer_id, ordered_at, emails)
                             where not exists (select 1
                                               from customer c
                                               where c.id = loss.customer_id
@@ -149,29 +149,29 @@ public class RestockSubscriptionRepository {
                             group by product_id, customer_id
                             order by product_id, customer_id
                             on conflict (product_id, customer_id) do nothing
-                            returning product_id, customer_id, ordered_at, mails)
+                            returning product_id, customer_id, ordered_at, emails)
                         select product_id, customer_id, ordered_at
                         from subscribed
-                        where mails > 0
+                        where emails > 0
                         """)
                 .param("now", utc(clock.instant()))
                 .param("products", texts(losses, LostSale::productId))
                 .param("customers", texts(losses, LostSale::customerId))
                 .param("times", texts(losses, LostSale::orderedAt))
-                .param("mails", ints(losses, loss -> restocked.contains(loss) ? 1 : 0))
+                .param("emails", ints(losses, loss -> restocked.contains(loss) ? 1 : 0))
                 .query(RecordMapper.of(LostSale.class))
                 .list();
     }
 
-    /// Returns the next page of a product's subscribers and counts a mail for each. A subscription
-    /// that reaches its last mail is deleted. Customers whose order was placed after the restock
+    /// Returns the next page of a product's subscribers and counts an email for each. A subscription
+    /// that reaches its last email is deleted. Customers whose order was placed after the restock
     /// are left out, because they know that the wine is gone again. So are those who refuse
     /// marketing, unless they have asked for the notice.
     ///
     /// @param after the last customer of the call before; null for the first call
     /// @return the customers to tell, by id; fewer than `max` if there are no more
     List<CustomerId> notify(
-            StockReplenished restock, @Nullable CustomerId after, int max, int mailsMax) {
+            StockReplenished restock, @Nullable CustomerId after, int max, int emailsMax) {
         return jdbc.sql(
                         """
                         with told as materialized (
@@ -189,24 +189,24 @@ public class RestockSubscriptionRepository {
                             for update),
                         counted as (
                             update restock_subscription s
-                            set mails = mails + 1
+                            set emails = emails + 1
                             from told
                             where s.product_id = :product
                               and s.customer_id = told.customer_id
-                              and s.mails + 1 < :mailsMax),
+                              and s.emails + 1 < :emailsMax),
                         ended as (
                             delete from restock_subscription s
                             using told
                             where s.product_id = :product
                               and s.customer_id = told.customer_id
-                              and s.mails + 1 >= :mailsMax)
+                              and s.emails + 1 >= :emailsMax)
                         select customer_id from told order by customer_id
                         """)
                 .param("product", restock.productId().value())
                 .param("at", utc(restock.at()))
                 .param("after", after == null ? null : after.value())
                 .param("max", max)
-                .param("mailsMax", mailsMax)
+                .param("emailsMax", emailsMax)
                 .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
                 .list();
     }
@@ -265,7 +265,7 @@ public class RestockSubscriptionRepository {
     }
 
     /// Subscribes a customer who asks for it, even after an opt-out. The product is not checked,
-    /// because a subscription to an unknown product never leads to a mail.
+    /// because a subscription to an unknown product never leads to an email.
     ///
     /// @return false if the customer has too many subscriptions
     boolean subscribe(CustomerId customer, ProductId product) {
@@ -283,7 +283,7 @@ public class RestockSubscriptionRepository {
                                 on conflict (product_id, customer_id) do update
                                 set state = 'SUBSCRIBED',
                                     ordered_at = null,
-                                    mails = 0,
+                                    emails = 0,
                                     since = excluded.since
                                 """)
                         .param("now", utc(clock.instant()))

@@ -1,5 +1,5 @@
-/// Restock notices: mails to customers who asked to be told when a wine is back in stock.
-@ApplicationModule(allowedDependencies = {"content", "mail", "template"})
+/// Restock notices: emails to customers who asked to be told when a wine is back in stock.
+@ApplicationModule(allowedDependencies = {"content", "email", "template"})
 @NullMarked
 package com.winemall.notification.restock;
 

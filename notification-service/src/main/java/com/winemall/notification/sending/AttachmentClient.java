@@ -7,10 +7,10 @@ import java.util.List;
 /// database has no copy of them.
 public interface AttachmentClient {
 
-    /// Returns none for most mails, and then makes no call.
-    List<Attachment> of(ClaimedMail mail) throws UnavailableException;
+    /// Returns none for most emails, and then makes no call.
+    List<Attachment> of(ClaimedEmail email) throws UnavailableException;
 
-    /// A file cannot be fetched now, so its mail has to wait. Staff read the message.
+    /// A file cannot be fetched now, so its email has to wait. Staff read the message.
     final class UnavailableException extends Exception {
 
         public UnavailableException(String reason) {

@@ -2,7 +2,7 @@ package com.winemall.notification.sending;
 
 import java.time.Duration;
 
-/// Exponential backoff with jitter between the attempts to send one mail.
+/// Exponential backoff with jitter between the attempts to send one email.
 record Backoff(Duration min, Duration max, int attemptsMax) {
 
     /// @param attempts the number of attempts made so far, at least one

@@ -1,13 +1,13 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.mail.MailId;
+import com.winemall.notification.email.EmailId;
 
-/// Receives the bounces that a provider reports while a mail is being sent.
+/// Receives the bounces that a provider reports while an email is being sent.
 
 public interface BounceListener {
 
-    /// Suppresses the address, so that it gets no further mail. A repeated call changes nothing.
+    /// Suppresses the address, so that it gets no further email. A repeated call changes nothing.
     ///
     /// @param reason the provider's answer, without the address
-    void bounced(MailId mail, String address, String reason);
+    void bounced(EmailId email, String address, String reason);
 }

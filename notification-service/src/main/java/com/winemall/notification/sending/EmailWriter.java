@@ -1,10 +1,10 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.provider.RenderedEmail;
 
-/// Renders a mail in its recipient's language.
+/// Renders an email in its recipient's language.
 
 public interface EmailWriter {
 
-    Email write(ClaimedMail mail);
+    RenderedEmail write(ClaimedEmail email);
 }

@@ -3,7 +3,7 @@ package com.winemall.notification.sending;
 import com.winemall.contracts.Language;
 import org.jspecify.annotations.Nullable;
 
-/// The recipient as known when the mail is sent.
+/// The recipient as known when the email is sent.
 ///
 /// @param name the recipient's name; absent for staff
 /// @param unsubscribeToken the unsubscribe token; null except for customers with marketing consent

@@ -1,6 +1,6 @@
-/// Claims the mails that are due, and hands them to the provider at the configured rate. The
-/// provider is never called twice for a mail that it may have sent.
-@ApplicationModule(allowedDependencies = {"content", "mail", "provider"})
+/// Claims the emails that are due, and hands them to the provider at the configured rate. The
+/// provider is never called twice for an email that it may have sent.
+@ApplicationModule(allowedDependencies = {"content", "email", "provider"})
 @NullMarked
 package com.winemall.notification.sending;
 

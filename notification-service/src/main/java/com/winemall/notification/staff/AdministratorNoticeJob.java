@@ -1,13 +1,13 @@
 package com.winemall.notification.staff;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.notification.content.MailKind;
-import com.winemall.notification.content.StaffMail;
-import com.winemall.notification.content.StaffMail.SecurityNotice;
-import com.winemall.notification.content.StaffMail.WebhookFailing;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailRepository;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.StaffEmail;
+import com.winemall.notification.content.StaffEmail.SecurityNotice;
+import com.winemall.notification.content.StaffEmail.WebhookFailing;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailRepository;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AdministratorLookupApi;
@@ -35,17 +35,17 @@ public class AdministratorNoticeJob implements PollingJob {
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private final ServiceClientFactory clients;
-    private final MailRepository mails;
+    private final EmailRepository emails;
     private final TransactionOperations transaction;
     private final JdbcClient jdbc;
 
     public AdministratorNoticeJob(
             ServiceClientFactory clients,
-            MailRepository mails,
+            EmailRepository emails,
             TransactionOperations transaction,
             JdbcClient jdbc) {
         this.clients = clients;
-        this.mails = mails;
+        this.emails = emails;
         this.transaction = transaction;
         this.jdbc = jdbc;
     }
@@ -69,7 +69,7 @@ public class AdministratorNoticeJob implements PollingJob {
                 null);
     }
 
-    private void store(String cause, StaffMail notice, @Nullable CustomerId formerAdministrator) {
+    private void store(String cause, StaffEmail notice, @Nullable CustomerId formerAdministrator) {
         jdbc.sql(
                         """
                         insert into administrator_notice (cause, kind, facts, former_administrator)
@@ -105,12 +105,12 @@ public class AdministratorNoticeJob implements PollingJob {
 
     @Override
     public int handleDue(int max) {
-        writeMails();
+        writeEmails();
         return 0;
     }
 
-    /// Several instances may do this at once, because a cause has only one mail for each addressee.
-    void writeMails() {
+    /// Several instances may do this at once, because a cause has only one email for each addressee.
+    void writeEmails() {
         var waiting =
                 jdbc.sql(
                                 "select cause, kind, facts, former_administrator from administrator_notice")
@@ -135,11 +135,11 @@ public class AdministratorNoticeJob implements PollingJob {
     private void write(Waiting waiting, List<CustomerId> administrators) {
         var notice = JSON.readValue(waiting.facts(), waiting.kind().contentType());
         var former = Optional.ofNullable(waiting.formerAdministrator()).map(CustomerId::new);
-        mails.write(
+        emails.write(
                 Stream.concat(administrators.stream(), former.stream())
                         .distinct()
                         .map(Addressee.Customer::new)
-                        .map(to -> new Mail(mails.newId(), waiting.cause(), null, to, notice))
+                        .map(to -> new Email(emails.newId(), waiting.cause(), null, to, notice))
                         .toList());
         jdbc.sql("delete from administrator_notice where cause = ?")
                 .param(waiting.cause())
@@ -147,5 +147,5 @@ public class AdministratorNoticeJob implements PollingJob {
     }
 
     private record Waiting(
-            String cause, MailKind kind, String facts, @Nullable UUID formerAdministrator) {}
+            String cause, EmailKind kind, String facts, @Nullable UUID formerAdministrator) {}
 }

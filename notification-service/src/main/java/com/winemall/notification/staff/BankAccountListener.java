@@ -3,19 +3,19 @@ package com.winemall.notification.staff;
 import com.winemall.contracts.SecurityChange;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.notification.content.StaffMail.SecurityNotice;
-import com.winemall.notification.mail.MailListener;
-import com.winemall.notification.mail.MailRetention;
+import com.winemall.notification.content.StaffEmail.SecurityNotice;
+import com.winemall.notification.email.EmailListener;
+import com.winemall.notification.email.EmailRetention;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
 /// Tells the administrators that customers transfer to another bank account.
 @Component
-class BankAccountListener extends MailListener<SettingsChanged> {
+class BankAccountListener extends EmailListener<SettingsChanged> {
 
     private final AdministratorNoticeJob notices;
 
-    BankAccountListener(AdministratorNoticeJob notices, MailRetention retention) {
+    BankAccountListener(AdministratorNoticeJob notices, EmailRetention retention) {
         super(Topics.ORDER_SETTINGS, "bank-account", retention);
         this.notices = notices;
     }

@@ -2,42 +2,42 @@ package com.winemall.notification.staff;
 
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.StaffMail;
-import com.winemall.notification.mail.Addressee;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailListener;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.MailRetention;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.StaffEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailListener;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailRetention;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Writes mails about products. Their cause is the event, by product and version.
+/// Writes emails about products. Their cause is the event, by product and version.
 @Component
-class ProductEventListener extends MailListener<ProductEvent> {
+class ProductEventListener extends EmailListener<ProductEvent> {
 
-    private final MailRepository mails;
+    private final EmailRepository emails;
 
-    ProductEventListener(MailRepository mails, MailRetention retention) {
+    ProductEventListener(EmailRepository emails, EmailRetention retention) {
         super(Topics.PRODUCT_EVENTS, "staff", retention);
-        this.mails = mails;
+        this.emails = emails;
     }
 
     @Override
     protected void handle(List<ProductEvent> events) {
-        mails.write(events.stream().flatMap(this::mails).toList());
+        emails.write(events.stream().flatMap(this::emails).toList());
     }
 
-    private Stream<Mail> mails(ProductEvent event) {
+    private Stream<Email> emails(ProductEvent event) {
         return switch (event) {
             case ProductEvent.ReplenishmentFailed it ->
-                    mail(
+                    email(
                             it,
                             it.stockManagerEmail(),
-                            new StaffMail.ReplenishmentFailed(
+                            new StaffEmail.ReplenishmentFailed(
                                     it.productId(),
                                     it.replenishmentId(),
                                     it.title(),
@@ -46,15 +46,15 @@ class ProductEventListener extends MailListener<ProductEvent> {
                                     it.lastError(),
                                     it.at()));
             case ProductEvent.AdSuspensionRequested it ->
-                    mail(
+                    email(
                             it,
                             it.adManagerEmail(),
-                            new StaffMail.AdSuspension(it.productId(), it.title(), it.at()));
+                            new StaffEmail.AdSuspension(it.productId(), it.title(), it.at()));
             case ProductEvent.AdResumptionRequested it ->
-                    mail(
+                    email(
                             it,
                             it.adManagerEmail(),
-                            new StaffMail.AdResumption(it.productId(), it.title(), it.at()));
+                            new StaffEmail.AdResumption(it.productId(), it.title(), it.at()));
             case ProductEvent.PackSizeChanged _,
                     ProductEvent.StockDepleted _,
                     ProductEvent.StockReplenished _ ->
@@ -63,11 +63,11 @@ class ProductEventListener extends MailListener<ProductEvent> {
     }
 
     /// @param address the manager's email address; absent if the product has no such manager
-    private Stream<Mail> mail(ProductEvent event, @Nullable String address, MailContent content) {
+    private Stream<Email> email(ProductEvent event, @Nullable String address, EmailContent content) {
         return Optional.ofNullable(address)
                 .map(to ->
-                        new Mail(
-                                mails.newId(),
+                        new Email(
+                                emails.newId(),
                                 event.productId() + "/product/" + event.version(),
                                 null,
                                 new Addressee.Staff(to),

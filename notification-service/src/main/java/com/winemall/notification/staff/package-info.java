@@ -1,5 +1,5 @@
-/// Mails to the stock manager and the ad manager of a product, and to the administrators.
-@ApplicationModule(allowedDependencies = {"content", "mail"})
+/// Emails to the stock manager and the ad manager of a product, and to the administrators.
+@ApplicationModule(allowedDependencies = {"content", "email"})
 @NullMarked
 package com.winemall.notification.staff;
 

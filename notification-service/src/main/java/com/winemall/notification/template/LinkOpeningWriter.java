@@ -1,8 +1,8 @@
 package com.winemall.notification.template;
 
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.provider.Email;
-import com.winemall.notification.sending.ClaimedMail;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.provider.RenderedEmail;
+import com.winemall.notification.sending.ClaimedEmail;
 import com.winemall.notification.sending.EmailWriter;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.secret.LinkTokenCipher;
@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Decrypts the token of a mail's link just before the mail is rendered, so that it is never stored
+/// Decrypts the token of an email's link just before the email is rendered, so that it is never stored
 /// in clear.
 @Component
 @Primary
@@ -28,12 +28,12 @@ class LinkOpeningWriter implements EmailWriter {
     }
 
     @Override
-    public Email write(ClaimedMail mail) {
-        if (!MailContent.WithLink.class.isAssignableFrom(mail.kind().contentType())) {
-            return templates.write(mail);
+    public RenderedEmail write(ClaimedEmail email) {
+        if (!EmailContent.WithLink.class.isAssignableFrom(email.kind().contentType())) {
+            return templates.write(email);
         }
-        var content = (ObjectNode) JsonMapper.shared().readTree(mail.content());
+        var content = (ObjectNode) JsonMapper.shared().readTree(email.content());
         content.put(TOKEN, tokens.open(content.required(TOKEN).asString()).value());
-        return templates.write(mail.withContent(content.toString()));
+        return templates.write(email.withContent(content.toString()));
     }
 }

@@ -5,11 +5,11 @@ import static java.util.regex.Pattern.CASE_INSENSITIVE;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.MailKind;
-import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.provider.Email;
-import com.winemall.notification.sending.ClaimedMail;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.provider.RenderedEmail;
+import com.winemall.notification.sending.ClaimedEmail;
 import com.winemall.notification.sending.EmailWriter;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.ConsumerLaw;
@@ -34,12 +34,12 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Renders mails with Mustache. The variables are the components of the mail's [MailContent] and of
+/// Renders emails with Mustache. The variables are the components of the email's [EmailContent] and of
 /// [Context].
 @Component
-class MustacheEmailWriter implements EmailWriter, MailPreviewRenderer {
+class MustacheEmailWriter implements EmailWriter, EmailPreviewRenderer {
 
-    /// Components of [MailContent] that only the recipient may know.
+    /// Components of [EmailContent] that only the recipient may know.
     private static final Set<String> SECRETS = Set.of("token", "code");
 
     private static final String MASK = "…";
@@ -52,7 +52,7 @@ class MustacheEmailWriter implements EmailWriter, MailPreviewRenderer {
                     "[/\\\\:@]|www|[\\p{L}\\p{N}]\\p{Cf}*[.。]\\p{Cf}*[\\p{L}\\p{N}]",
                     CASE_INSENSITIVE);
 
-    private final Supplier<Function<Language, MailTemplateRenderer>> templates;
+    private final Supplier<Function<Language, EmailTemplateRenderer>> templates;
     private final JsonMapper json = JsonMapper.builder().build();
     private final URI shop;
     private final CurrentSettings settings;
@@ -63,103 +63,103 @@ class MustacheEmailWriter implements EmailWriter, MailPreviewRenderer {
         this.shop = url.base();
         this.settings = settings;
         this.links = links;
-        // A missing template stops the start instead of the first mail.
+        // A missing template stops the start instead of the first email.
         for (var language : settings.get().offeredLanguages()) {
             var _ = templates.get().apply(language);
         }
     }
 
-    private static Function<Language, MailTemplateRenderer> compile(ShopSettings settings) {
-        Map<Language, MailTemplateRenderer> compiled = new ConcurrentHashMap<>();
+    private static Function<Language, EmailTemplateRenderer> compile(ShopSettings settings) {
+        Map<Language, EmailTemplateRenderer> compiled = new ConcurrentHashMap<>();
         return language ->
                 compiled.computeIfAbsent(
                         language,
                         _ ->
-                                new MailTemplateRenderer(
+                                new EmailTemplateRenderer(
                                         language, settings.zone(), settings.currency()));
     }
 
     @Override
-    public Email write(ClaimedMail mail) {
-        var recipient = mail.recipient();
-        MailContent content = json.readValue(mail.content(), mail.kind().contentType());
-        var unsubscribe = unsubscribeLink(mail, content);
-        var name = mail.kind() == MailKind.ANNOUNCEMENT_TEST ? ANY_NAME : recipient.name();
-        var context = context(content, name, recipient.address(), unsubscribe, claimLink(mail));
-        var rendered = render(mail.kind(), recipient.language(), content, context);
-        return new Email(
-                mail.id(),
-                mail.kind(),
+    public RenderedEmail write(ClaimedEmail email) {
+        var recipient = email.recipient();
+        EmailContent content = json.readValue(email.content(), email.kind().contentType());
+        var unsubscribe = unsubscribeLink(email, content);
+        var name = email.kind() == EmailKind.ANNOUNCEMENT_TEST ? ANY_NAME : recipient.name();
+        var context = context(content, name, recipient.address(), unsubscribe, claimLink(email));
+        var rendered = render(email.kind(), recipient.language(), content, context);
+        return new RenderedEmail(
+                email.id(),
+                email.kind(),
                 recipient.address(),
                 rendered.subject(),
                 rendered.text(),
                 rendered.html(),
                 unsubscribe,
-                mail.kind().isAboutOrder() ? forStaff(mail, context, rendered.text()) : null,
+                email.kind().isAboutOrder() ? forStaff(email, context, rendered.text()) : null,
                 context.transfer() == null ? List.of() : context.transfer().attachments());
     }
 
-    /// A mail is rendered a second time only if it has something that staff must not read.
-    private String forStaff(ClaimedMail mail, Context context, String text) {
-        var recipient = mail.recipient();
+    /// An email is rendered a second time only if it has something that staff must not read.
+    private String forStaff(ClaimedEmail email, Context context, String text) {
+        var recipient = email.recipient();
         boolean hasPrivateParts =
                 context.claim() != null
                         || context.unsubscribe() != null
                         || text.contains(recipient.address())
-                        || SECRETS.stream().anyMatch(json.readTree(mail.content())::hasNonNull);
+                        || SECRETS.stream().anyMatch(json.readTree(email.content())::hasNonNull);
         return hasPrivateParts
-                ? read(mail.kind(), mail.content(), recipient.name(), recipient.language())
+                ? read(email.kind(), email.content(), recipient.name(), recipient.language())
                 : text;
     }
 
     @Override
-    public String read(MailKind kind, String content, @Nullable String name, Language language) {
+    public String read(EmailKind kind, String content, @Nullable String name, Language language) {
         var tree = (ObjectNode) json.readTree(content);
         SECRETS.stream().filter(tree::hasNonNull).forEach(secret -> tree.put(secret, MASK));
-        MailContent masked = json.treeToValue(tree, kind.contentType());
+        EmailContent masked = json.treeToValue(tree, kind.contentType());
         return render(kind, language, masked, contextForStaff(masked, name)).text();
     }
 
     @Override
-    public MailPreview preview(MailContent content, Language language) {
+    public EmailPreview preview(EmailContent content, Language language) {
         var context = contextForStaff(content, ANY_NAME);
         return render(content.kind(), language, content, context);
     }
 
-    private MailPreview render(
-            MailKind kind, Language language, MailContent content, Context context) {
+    private EmailPreview render(
+            EmailKind kind, Language language, EmailContent content, Context context) {
         return templates.get().apply(language).render(kind, content, context);
     }
 
-    private @Nullable URI unsubscribeLink(ClaimedMail mail, MailContent content) {
-        if (content instanceof NoticeMail.Restock restock && mail.customer() != null) {
-            return links.to(mail.customer(), restock.productId());
+    private @Nullable URI unsubscribeLink(ClaimedEmail email, EmailContent content) {
+        if (content instanceof NoticeEmail.Restock restock && email.customer() != null) {
+            return links.to(email.customer(), restock.productId());
         }
-        if (content instanceof NoticeMail.ReleaseReminder reminder
+        if (content instanceof NoticeEmail.ReleaseReminder reminder
                 && !reminder.requested()
-                && mail.customer() != null) {
-            return links.to(mail.customer(), reminder.wine().productId());
+                && email.customer() != null) {
+            return links.to(email.customer(), reminder.wine().productId());
         }
-        return content instanceof MailContent.NeedsConsent
-                ? links.fromMarketing(mail.recipient())
+        return content instanceof EmailContent.NeedsConsent
+                ? links.fromMarketing(email.recipient())
                 : null;
     }
 
     /// Offers are often forwarded, so this link does not open the account. Its page sends a link
     /// that does to the customer's own address.
-    private @Nullable URI claimLink(ClaimedMail mail) {
-        return mail.recipient().unclaimed()
-                ? URI.create(shop + "/claim?customer=" + mail.customer())
+    private @Nullable URI claimLink(ClaimedEmail email) {
+        return email.recipient().unclaimed()
+                ? URI.create(shop + "/claim?customer=" + email.customer())
                 : null;
     }
 
     /// Omits the recipient's address and personal links.
-    private Context contextForStaff(MailContent content, @Nullable String name) {
+    private Context contextForStaff(EmailContent content, @Nullable String name) {
         return context(content, name, null, null, null);
     }
 
     private Context context(
-            MailContent content,
+            EmailContent content,
             @Nullable String name,
             @Nullable String sentTo,
             @Nullable URI unsubscribe,
@@ -186,7 +186,7 @@ class MustacheEmailWriter implements EmailWriter, MailPreviewRenderer {
                 claim);
     }
 
-    /// Null if mail programs could turn the name into a link: people choose their names themselves,
+    /// Null if email programs could turn the name into a link: people choose their names themselves,
     /// and may have signed up with another person's address.
     private static @Nullable String nameWithoutLink(@Nullable String name) {
         return name == null || LINK.matcher(Normalizer.normalize(name, Normalizer.Form.NFKC)).find()

@@ -7,11 +7,11 @@ import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
 
-/// Derives the plain text of a mail from the elements `content` and `signature` of its HTML. Line
+/// Derives the plain text of an email from the elements `content` and `signature` of its HTML. Line
 /// breaks within a text are kept, because the merchant's messages have them.
 final class PlainText {
 
-    /// Mail programs recognise a signature by this line (RFC 3676).
+    /// Email programs recognise a signature by this line (RFC 3676).
     private static final String BEFORE_SIGNATURE = "\n\n-- \n";
 
     private static final int LINE = 1;
@@ -24,12 +24,12 @@ final class PlainText {
 
     private PlainText() {}
 
-    static String of(Document mail) {
-        return within(requireNonNull(mail.getElementById("content"), "the layout has no content"))
+    static String of(Document email) {
+        return within(requireNonNull(email.getElementById("content"), "the layout has no content"))
                 + BEFORE_SIGNATURE
                 + within(
                         requireNonNull(
-                                mail.getElementById("signature"), "the layout has no signature"))
+                                email.getElementById("signature"), "the layout has no signature"))
                 + "\n";
     }
 

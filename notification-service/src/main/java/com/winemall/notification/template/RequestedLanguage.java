@@ -4,7 +4,7 @@ import com.winemall.contracts.Language;
 import com.winemall.settings.Languages;
 import com.winemall.starter.web.ProblemException;
 
-/// Reads the `language` of a request for a preview or a test mail. The API writes it in capitals.
+/// Reads the `language` of a request for a preview or a test email. The API writes it in capitals.
 public final class RequestedLanguage {
 
     private RequestedLanguage() {}

@@ -5,12 +5,12 @@ import java.util.ResourceBundle;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Replaces the classes in a template by their styles in `mail/styles.properties`.
+/// Replaces the classes in a template by their styles in `email/styles.properties`.
 final class StyleInliner {
 
     private static final Pattern CLASS = Pattern.compile("class=\"([^\"]*)\"");
     private static final ResourceBundle STYLES =
-            ResourceBundle.getBundle("mail.styles", Locale.ROOT);
+            ResourceBundle.getBundle("email.styles", Locale.ROOT);
 
     private StyleInliner() {}
 

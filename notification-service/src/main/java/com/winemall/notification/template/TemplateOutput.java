@@ -6,8 +6,8 @@ import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Receives what a template writes: the HTML of a mail, and its *shape*. The shape is that HTML
-/// with a numbered placeholder for each value. Most mails of a kind have the same shape, so what is
+/// Receives what a template writes: the HTML of an email, and its *shape*. The shape is that HTML
+/// with a numbered placeholder for each value. Most emails of a kind have the same shape, so what is
 /// derived from it can be cached.
 final class TemplateOutput extends Writer {
 

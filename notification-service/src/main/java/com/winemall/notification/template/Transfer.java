@@ -1,6 +1,6 @@
 package com.winemall.notification.template;
 
-import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.provider.Attachment;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.ShopSettings;
@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 
 /// The variables of `account-details.html`. The QR code is made from the same account and amount as
-/// the mail's text.
+/// the email's text.
 ///
-/// @param epcText the content of the payment QR code; null if the mail has none
+/// @param epcText the content of the payment QR code; null if the email has none
 record Transfer(BankAccount account, String reference, @Nullable String epcText) {
 
     private static final String QR_CODE_ID = "payment-qr-code@winemall";
 
-    /// Returns null if the mail asks for no transfer, or the shop has no account.
-    static @Nullable Transfer askedBy(MailContent content, ShopSettings shop) {
-        if (!(content instanceof MailContent.RequestToPay request) || !request.asksForTransfer()) {
+    /// Returns null if the email asks for no transfer, or the shop has no account.
+    static @Nullable Transfer askedBy(EmailContent content, ShopSettings shop) {
+        if (!(content instanceof EmailContent.RequestToPay request) || !request.asksForTransfer()) {
             return null;
         }
         var changed = request.newAccount();

@@ -2,7 +2,7 @@ package com.winemall.notification.template;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
-import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.sending.Recipient;
 import com.winemall.settings.InvalidSettingException;
 import com.winemall.settings.ShopUrl;
@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/// Links that unsubscribe without a login. They do not expire, since a mail may be read late. The
+/// Links that unsubscribe without a login. They do not expire, since an email may be read late. The
 /// token that ends the restock notices of one customer for one product is both ids and their HMAC.
 @Component
 public class UnsubscribeLinkService {
 
     private static final SecretSetting SETTING =
             new SecretSetting(
-                    "winemall.mail.unsubscribe.secret", "these-links-are-for-the-local-mall-only");
+                    "winemall.email.unsubscribe.secret", "these-links-are-for-the-local-mall-only");
 
     private static final String PATH = "/api/restock-subscriptions/unsubscribe?token=";
     private static final String MARKETING_PATH = "/api/marketing/unsubscribe?token=";
@@ -44,7 +44,7 @@ public class UnsubscribeLinkService {
     private final SecretKeySpec key;
 
     /// @throws InvalidSettingException if the secret is missing, short, or the local mall's
-    UnsubscribeLinkService(MailSettings settings, ShopUrl url, Environment environment) {
+    UnsubscribeLinkService(EmailSettings settings, ShopUrl url, Environment environment) {
         this.shop = url.base();
         this.key =
                 new SecretKeySpec(

@@ -20,11 +20,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Formats money, times and numbers in one language. `messages/mail-values.properties` has the
+/// Formats money, times and numbers in one language. `messages/email-values.properties` has the
 /// patterns of times, and a sentence for each constant of an enum.
 final class ValueFormatter implements Mustache.Formatter {
 
-    private static final Messages TEXTS = Messages.named("mail-values");
+    private static final Messages TEXTS = Messages.named("email-values");
 
     private final Language language;
     private final Locale locale;

@@ -1,5 +1,5 @@
-/// Renders the subject, the HTML and the plain text of a mail in the language of its recipient.
-@ApplicationModule(allowedDependencies = {"content", "mail", "provider", "sending"})
+/// Renders the subject, the HTML and the plain text of an email in the language of its recipient.
+@ApplicationModule(allowedDependencies = {"content", "email", "provider", "sending"})
 @NullMarked
 package com.winemall.notification.template;
 

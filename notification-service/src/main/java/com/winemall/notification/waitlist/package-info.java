@@ -1,5 +1,5 @@
-/// Mails to customers on the waitlists of sales.
-@ApplicationModule(allowedDependencies = {"content", "mail"})
+/// Emails to customers on the waitlists of sales.
+@ApplicationModule(allowedDependencies = {"content", "email"})
 @NullMarked
 package com.winemall.notification.waitlist;
 

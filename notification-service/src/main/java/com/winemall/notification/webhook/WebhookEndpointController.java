@@ -2,7 +2,7 @@ package com.winemall.notification.webhook;
 
 import com.winemall.contracts.SecurityChange;
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.content.StaffMail.SecurityNotice;
+import com.winemall.notification.content.StaffEmail.SecurityNotice;
 import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.secret.Secret;

@@ -3,7 +3,7 @@ package com.winemall.notification.webhook;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.notification.content.StaffMail.WebhookFailing;
+import com.winemall.notification.content.StaffEmail.WebhookFailing;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.secret.Secret;

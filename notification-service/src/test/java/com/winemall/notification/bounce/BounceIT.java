@@ -11,9 +11,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.NotificationTest;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.SomeEmails;
 import com.winemall.notification.sending.BounceListener;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
@@ -52,11 +52,11 @@ class BounceIT {
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
-    private final MailRepository mails;
+    private final EmailRepository emails;
     private final TransactionOperations transaction;
 
     /// Each test has a customer of its own.
-    private final CustomerId customer = SomeMails.newCustomer();
+    private final CustomerId customer = SomeEmails.newCustomer();
 
     private final String address = customer + "@example.com";
     private final String admin = TestTokens.admin(customer);
@@ -64,7 +64,7 @@ class BounceIT {
     BounceIT(
             @LocalServerPort int port,
             JdbcClient jdbc,
-            MailRepository mails,
+            EmailRepository emails,
             TransactionOperations transaction) {
         // Spring would choose Apache's client, which repeats a request after a 503.
         this.http =
@@ -72,14 +72,14 @@ class BounceIT {
                         .baseUrl("http://127.0.0.1:" + port)
                         .build();
         this.jdbc = jdbc;
-        this.mails = mails;
+        this.emails = emails;
         this.transaction = transaction;
     }
 
     // Effects.
 
     @Test
-    void an_address_that_bounced_gets_no_mails_until_an_operator_lifts_the_suppression() {
+    void an_address_that_bounced_gets_no_emails_until_an_operator_lifts_the_suppression() {
         isKnown();
         var first = write();
         await().until(() -> status(first).equals("SENT"));
@@ -88,12 +88,12 @@ class BounceIT {
         var second = write();
         await().until(() -> status(second).equals("SUPPRESSED"));
 
-        assertThat(mail(first).get("lastError").asString())
+        assertThat(email(first).get("lastError").asString())
                 .isEqualTo("bounced: Permanent, General");
-        assertThat(mail(second).get("lastError").asString())
-                .startsWith("a mail to this address bounced: Permanent, General, ");
-        assertThat(mail(second).get("attempts").asInt()).isZero();
-        assertThat(SES.mailsTo(address)).hasSize(1);
+        assertThat(email(second).get("lastError").asString())
+                .startsWith("an email to this address bounced: Permanent, General, ");
+        assertThat(email(second).get("attempts").asInt()).isZero();
+        assertThat(SES.emailsTo(address)).hasSize(1);
         var suppression = suppressions("").get(0);
         assertThat(suppression.get("cause").asString()).isEqualTo("BOUNCE");
         assertThat(suppression.get("notificationId").asString()).isEqualTo(first.id().toString());
@@ -105,7 +105,7 @@ class BounceIT {
         post("/" + second.id() + "/resend", "", 202, null);
         await().until(() -> status(second).equals("SENT"));
 
-        assertThat(SES.mailsTo(address)).hasSize(2);
+        assertThat(SES.emailsTo(address)).hasSize(2);
         var lifted = suppressions("&inForce=false").get(0);
         assertThat(lifted.get("liftedReason").asString()).isEqualTo("the mailbox is back");
         assertThat(lifted.get("liftedBy").asString()).isEqualTo("Tester (" + customer + ")");
@@ -114,7 +114,7 @@ class BounceIT {
     }
 
     @Test
-    void an_address_that_a_mail_server_refused_gets_no_mails(@Autowired BounceListener bounces) {
+    void an_address_that_an_email_server_refused_gets_no_emails(@Autowired BounceListener bounces) {
         isKnown();
         var first = write();
         await().until(() -> status(first).equals("SENT"));
@@ -124,22 +124,22 @@ class BounceIT {
         var second = write();
         await().until(() -> status(second).equals("SUPPRESSED"));
 
-        assertThat(mail(second).get("lastError").asString())
-                .startsWith("a mail to this address bounced: 550 5.1.1 User unknown, ");
+        assertThat(email(second).get("lastError").asString())
+                .startsWith("an email to this address bounced: 550 5.1.1 User unknown, ");
         assertThat(suppressions("")).hasSize(1);
         assertThat(failingChecks()).isEmpty();
     }
 
     @Test
-    void an_address_with_a_complaint_gets_no_mails() {
+    void an_address_with_a_complaint_gets_no_emails() {
         isKnown();
 
         is(204, null, SNS.signed(notification(complaint(address.toUpperCase(Locale.ROOT)))));
-        var mail = write();
-        await().until(() -> status(mail).equals("SUPPRESSED"));
+        var email = write();
+        await().until(() -> status(email).equals("SUPPRESSED"));
 
-        assertThat(mail(mail).get("lastError").asString())
-                .startsWith("a mail to this address had a complaint: abuse, ");
+        assertThat(email(email).get("lastError").asString())
+                .startsWith("an email to this address had a complaint: abuse, ");
         assertThat(suppressions("").get(0).get("cause").asString()).isEqualTo("COMPLAINT");
         assertThat(SES.requestsTo(address)).isEmpty();
     }
@@ -147,14 +147,14 @@ class BounceIT {
     @Test
     void a_transient_bounce_is_noted_and_suppresses_nothing() {
         isKnown();
-        var mail = write();
-        await().until(() -> status(mail).equals("SENT"));
+        var email = write();
+        await().until(() -> status(email).equals("SENT"));
 
-        is(204, null, SNS.signed(notification(bounce("Transient", address, mail.id()))));
+        is(204, null, SNS.signed(notification(bounce("Transient", address, email.id()))));
 
         assertThat(suppressions("")).isEmpty();
-        assertThat(mail(mail).get("lastError").asString()).isEqualTo("bounced: Transient, General");
-        assertThat(mail(mail).get("status").asString()).isEqualTo("SENT");
+        assertThat(email(email).get("lastError").asString()).isEqualTo("bounced: Transient, General");
+        assertThat(email(email).get("status").asString()).isEqualTo("SENT");
     }
 
     @Test
@@ -363,18 +363,18 @@ class BounceIT {
                 .update();
     }
 
-    private Mail write() {
-        var mail = SomeMails.mailTo(customer);
-        transaction.executeWithoutResult(_ -> mails.write(List.of(mail)));
-        return mail;
+    private Email write() {
+        var email = SomeEmails.emailTo(customer);
+        transaction.executeWithoutResult(_ -> emails.write(List.of(email)));
+        return email;
     }
 
-    private String status(Mail mail) {
-        return mail(mail).get("status").asString();
+    private String status(Email email) {
+        return email(email).get("status").asString();
     }
 
-    private JsonNode mail(Mail mail) {
-        return get("/api/notifications?orderId=" + mail.cause()).at("/content/0");
+    private JsonNode email(Email email) {
+        return get("/api/notifications?orderId=" + email.cause()).at("/content/0");
     }
 
     private JsonNode suppressions(String more) {

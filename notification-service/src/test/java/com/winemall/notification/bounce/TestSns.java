@@ -38,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// confirmed subscriptions.
 public final class TestSns {
 
-    public static final String TOPIC = "arn:aws:sns:ap-northeast-2:123456789012:winemall-mails";
+    public static final String TOPIC = "arn:aws:sns:ap-northeast-2:123456789012:winemall-emails";
 
     /// Host of the real certificates. The local mall's setting redirects requests to this server.
     static final String SNS = "https://sns.ap-northeast-2.amazonaws.com";
@@ -91,15 +91,15 @@ public final class TestSns {
     }
 
     /// A bounce as SES reports it.
-    static String bounce(String type, String address, Object mailId) {
+    static String bounce(String type, String address, Object emailId) {
         return """
         {"eventType":"Bounce",
          "bounce":{"bounceType":"%s","bounceSubType":"General",
                    "bouncedRecipients":[{"emailAddress":"%s","status":"5.1.1"}]},
-         "mail":{"messageId":"ses-1","tags":{"mail-id":["%s"],"kind":["PAYMENT_REQUEST"]}},
+         "mail":{"messageId":"ses-1","tags":{"email-id":["%s"],"kind":["PAYMENT_REQUEST"]}},
          "somethingNew":{}}
         """
-                .formatted(type, address, mailId);
+                .formatted(type, address, emailId);
     }
 
     /// A complaint, in the other format that SES uses.

@@ -11,19 +11,19 @@ class PersonalFieldTest {
     @Test
     void every_staff_message_about_an_order_is_erased_with_the_account() {
         var kinds =
-                Stream.of(MailKind.values())
-                        .filter(MailKind::isAboutOrder)
+                Stream.of(EmailKind.values())
+                        .filter(EmailKind::isAboutOrder)
                         .filter(PersonalFieldTest::hasMessage)
                         .toList();
 
         assertThat(kinds)
-                .contains(MailKind.ORDER_CANCELED, MailKind.ORDER_REFUNDED)
+                .contains(EmailKind.ORDER_CANCELED, EmailKind.ORDER_REFUNDED)
                 .allSatisfy(kind ->
                         assertThat(PersonalField.of(kind))
                                 .contains(new PersonalField(List.of("message"), null)));
     }
 
-    private static boolean hasMessage(MailKind kind) {
+    private static boolean hasMessage(EmailKind kind) {
         return Stream.of(kind.contentType().getRecordComponents())
                 .anyMatch(it -> it.getName().equals("message"));
     }

@@ -10,12 +10,12 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.mail.SomeMails;
-import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.email.SomeEmails;
+import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.sending.AttachmentClient.UnavailableException;
-import com.winemall.notification.sending.ClaimedMail;
+import com.winemall.notification.sending.ClaimedEmail;
 import com.winemall.notification.sending.Recipient;
 import com.winemall.settings.LegalNotices;
 import com.winemall.settings.LegalNotices.LegalNotice;
@@ -159,16 +159,16 @@ class ContractFileClientIT {
 
     @Test
     void a_replacement_is_no_new_contract() throws Exception {
-        assertThat(client.of(confirmation(CURRENT, "en", SomeMails.ORDER))).isEmpty();
+        assertThat(client.of(confirmation(CURRENT, "en", SomeEmails.ORDER))).isEmpty();
     }
 
     private static String textOf(Attachment file) {
         return new String(file.content(), UTF_8);
     }
 
-    private static ClaimedMail confirmation(String terms, String language, OrderId replaces) {
+    private static ClaimedEmail confirmation(String terms, String language, OrderId replaces) {
         var contract =
-                new OrderMail.OrderPaid.Contract(
+                new OrderEmail.OrderPaid.Contract(
                         List.of(),
                         new Amount(0),
                         null,
@@ -181,8 +181,8 @@ class ContractFileClientIT {
                         7,
                         null);
         var paid =
-                new OrderMail.OrderPaid(SomeMails.ORDER, 1, new Amount(1), SomeMails.DUE, contract);
-        return SomeMails.claimed(
+                new OrderEmail.OrderPaid(SomeEmails.ORDER, 1, new Amount(1), SomeEmails.DUE, contract);
+        return SomeEmails.claimed(
                 paid, new Recipient("jane@example.com", "Jane", Language.of(language)));
     }
 }

@@ -25,16 +25,16 @@ class DeadLetterDigestJobIT {
     }
 
     @Test
-    void operations_get_a_mail_each_hour_while_dead_letters_are_waiting() {
+    void operations_get_an_email_each_hour_while_dead_letters_are_waiting() {
         digest.sendIfDue();
         assertThat(digests()).isZero();
 
         SERVICES.deadLetterTopics = List.of("order.outcomes", "product.replies");
         IntStream.range(0, 8).parallel().forEach(_ -> digest.sendIfDue());
-        await().until(() -> SES.mailsTo("ops@example.com").size() == 1);
-        var mail = SES.mailsTo("ops@example.com").getFirst();
-        assertThat(mail.subject()).isEqualTo("[Test Cellar] 처리하지 못한 메시지 6건이 있습니다.");
-        assertThat(mail.text())
+        await().until(() -> SES.emailsTo("ops@example.com").size() == 1);
+        var email = SES.emailsTo("ops@example.com").getFirst();
+        assertThat(email.subject()).isEqualTo("[Test Cellar] 처리하지 못한 메시지 6건이 있습니다.");
+        assertThat(email.text())
                 .contains("\norder-service: order.outcomes (orders) 3건, 최초 2026년 11월 20일 (금)")
                 .contains("\norder-service: product.replies (orders) 3건")
                 .contains("\ncoupon-service: 확인하지 못했습니다.\n")
@@ -51,7 +51,7 @@ class DeadLetterDigestJobIT {
     }
 
     private long digests() {
-        return jdbc.sql("select count(*) from mail where kind = 'DEAD_LETTERS'")
+        return jdbc.sql("select count(*) from email where kind = 'DEAD_LETTERS'")
                 .query(Long.class)
                 .single();
     }

@@ -9,8 +9,8 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.Purchase;
-import com.winemall.notification.mail.Mail;
-import com.winemall.notification.mail.MailId;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailId;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -26,22 +26,22 @@ class OrderProgressListenerTest {
     void the_request_to_pack_a_pick_up_waits_and_ends_with_the_reminder_to_collect() {
         var paid = paid(LocalizedText.of("Seoul"));
 
-        var mail = mailOf(paid);
+        var email = emailOf(paid);
 
-        assertThat(mail.schedule().dueAt()).isEqualTo(NOW.plusSeconds(30));
-        assertThat(mail.schedule().expiresAt()).isAfter(mail.schedule().dueAt());
-        assertThat(mail.cause()).isEqualTo(OrderMailCauses.pickupCauseOf(paid));
-        assertThat(OrderProgressListener.settled(paid)).doesNotContain(mail.cause());
+        assertThat(email.schedule().dueAt()).isEqualTo(NOW.plusSeconds(30));
+        assertThat(email.schedule().expiresAt()).isAfter(email.schedule().dueAt());
+        assertThat(email.cause()).isEqualTo(OrderEmailCauses.pickupCauseOf(paid));
+        assertThat(OrderProgressListener.settled(paid)).doesNotContain(email.cause());
     }
 
     @Test
     void the_request_to_pack_a_parcel_is_due_at_once() {
-        assertThat(mailOf(paid(null)).schedule()).isNull();
+        assertThat(emailOf(paid(null)).schedule()).isNull();
     }
 
-    private static Mail mailOf(OrderEvent.OrderPaid paid) {
+    private static Email emailOf(OrderEvent.OrderPaid paid) {
         return OrderProgressListener.newOrder(
-                new MailId(new UUID(0, 3)), paid, "cellar@winemall.test");
+                new EmailId(new UUID(0, 3)), paid, "cellar@winemall.test");
     }
 
     private static OrderEvent.OrderPaid paid(LocalizedText store) {

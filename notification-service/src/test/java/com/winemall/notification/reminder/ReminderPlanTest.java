@@ -6,9 +6,9 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.lookup.SaleContentFactory;
-import com.winemall.notification.mail.MailId;
+import com.winemall.notification.email.EmailId;
 import com.winemall.notification.reminder.ReminderPlan.Interested;
 import com.winemall.notification.reminder.ReminderPlan.Written;
 import com.winemall.starter.clients.api.SaleLookup;
@@ -27,7 +27,7 @@ class ReminderPlanTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final SaleId RELEASE = new SaleId(new UUID(1, 1));
-    private static final MailId MAIL = new MailId(new UUID(4, 1));
+    private static final EmailId EMAIL = new EmailId(new UUID(4, 1));
     private static final WineLookup WINE =
             new WineLookup(
                     new ProductId(new UUID(2, 1)),
@@ -84,13 +84,13 @@ class ReminderPlanTest {
                                 List.of()))
                 .isEmpty();
         assertThat(
-                        plan.mail(
-                                        MAIL,
+                        plan.email(
+                                        EMAIL,
                                         plan.wanted(BOTH, List.of()).getFirst(),
                                         List.of(SaleContentFactory.shownAt(WINE, 70_000)))
                                 .content())
                 .isEqualTo(
-                        new NoticeMail.ReleaseReminder(
+                        new NoticeEmail.ReleaseReminder(
                                 RELEASE,
                                 SaleContentFactory.shownAt(WINE, 70_000),
                                 NOON,
@@ -142,7 +142,7 @@ class ReminderPlanTest {
         var moved = at(-9, release(forAll(minutes(2))));
 
         assertThat(toDelete(at(-9, release(forAll(NOON))), BOTH, written)).isEmpty();
-        assertThat(toDelete(moved, BOTH, written)).containsExactly(MAIL);
+        assertThat(toDelete(moved, BOTH, written)).containsExactly(EMAIL);
         assertThat(toRemind(moved, List.of(KIM), written)).containsExactly(KIM);
     }
 
@@ -150,7 +150,7 @@ class ReminderPlanTest {
     void a_reminder_that_the_customer_has_cancelled_is_deleted() {
         var plan = at(-10, release(forAll(NOON)));
 
-        assertThat(toDelete(plan, List.of(VIP), List.of(waiting(plan, KIM)))).containsExactly(MAIL);
+        assertThat(toDelete(plan, List.of(VIP), List.of(waiting(plan, KIM)))).containsExactly(EMAIL);
     }
 
     @Test
@@ -159,7 +159,7 @@ class ReminderPlanTest {
         var blocked = at(-9, release(new Opening(null, null, NOON, true)));
 
         assertThat(toRemind(blocked, BOTH, written)).isEmpty();
-        assertThat(toDelete(blocked, BOTH, written)).containsExactly(MAIL);
+        assertThat(toDelete(blocked, BOTH, written)).containsExactly(EMAIL);
     }
 
     @Test
@@ -203,7 +203,7 @@ class ReminderPlanTest {
 
     private static Written waiting(ReminderPlan plan, Interested customer) {
         return new Written(
-                MAIL,
+                EMAIL,
                 customer.id(),
                 plan.wanted(List.of(customer), List.of()).getFirst().cause(),
                 true,
@@ -212,9 +212,9 @@ class ReminderPlanTest {
     }
 
     private static Written sent(ReminderPlan plan, Interested customer, List<Written> before) {
-        var mail = ReminderPlan.toWrite(plan.wanted(List.of(customer), before), before).getFirst();
-        var id = new MailId(new UUID(4, before.size()));
-        return new Written(id, customer.id(), mail.cause(), false, true, plan.now());
+        var email = ReminderPlan.toWrite(plan.wanted(List.of(customer), before), before).getFirst();
+        var id = new EmailId(new UUID(4, before.size()));
+        return new Written(id, customer.id(), email.cause(), false, true, plan.now());
     }
 
     private static List<Interested> toRemind(
@@ -224,7 +224,7 @@ class ReminderPlanTest {
                 .toList();
     }
 
-    private static List<MailId> toDelete(
+    private static List<EmailId> toDelete(
             ReminderPlan plan, List<Interested> customers, List<Written> written) {
         return ReminderPlan.toDelete(plan.wanted(customers, written), written);
     }

@@ -45,12 +45,12 @@ import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.NotificationTest;
-import com.winemall.notification.mail.MailLockRepository;
-import com.winemall.notification.mail.MailRepository;
-import com.winemall.notification.mail.UnsentMailRepository;
+import com.winemall.notification.email.EmailLockRepository;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.UnsentEmailRepository;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.restock.RestockNoticeService.RestockSettings;
-import com.winemall.notification.sending.MailSending;
+import com.winemall.notification.sending.EmailSending;
 import com.winemall.notification.template.TestLinks;
 import com.winemall.test.TestClock;
 import java.time.Duration;
@@ -78,7 +78,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Restock notices, payment reminders and mails to staff.
+/// Restock notices, payment reminders and emails to staff.
 @NotificationTest
 class RestockServiceIT {
 
@@ -88,11 +88,11 @@ class RestockServiceIT {
 
     private final RestTestClient http;
     private final JdbcClient jdbc;
-    private final MailSending sending;
+    private final EmailSending sending;
     private final TransactionOperations transaction;
     private final RestockNoticeService notices;
     private final RestockSubscriptionRepository restockSubscriptions;
-    private final MailRepository mails;
+    private final EmailRepository emails;
 
     /// Each test has a customer and a wine of its own.
     private final CustomerId jane = new CustomerId(UuidCreator.getTimeOrderedEpoch());
@@ -105,14 +105,14 @@ class RestockServiceIT {
             TransactionOperations transaction,
             RestockNoticeService notices,
             RestockSubscriptionRepository restockSubscriptions,
-            MailRepository mails,
-            MailSending sending) {
+            EmailRepository emails,
+            EmailSending sending) {
         this.sending = sending;
         this.jdbc = jdbc;
         this.transaction = transaction;
         this.notices = notices;
         this.restockSubscriptions = restockSubscriptions;
-        this.mails = mails;
+        this.emails = emails;
         http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
     }
 
@@ -132,7 +132,7 @@ class RestockServiceIT {
     // For those who work for the shop.
 
     @Test
-    void stock_manager_and_ad_manager_get_one_mail_for_each_event() {
+    void stock_manager_and_ad_manager_get_one_email_for_each_event() {
         var stockManager = "stock." + wine + "@winemall.test";
         var adManager = "ads." + wine + "@winemall.test";
         var now = TestClock.now();
@@ -172,18 +172,18 @@ class RestockServiceIT {
 
         sending.await()
                 .untilAsserted(() -> {
-                    assertThat(SES.mailsTo(stockManager))
+                    assertThat(SES.emailsTo(stockManager))
                             .extracting(SesServer.Request::subject)
                             .containsExactly("[Test Cellar] 공급처 발주 실패: Barolo");
-                    assertThat(SES.mailsTo(adManager))
+                    assertThat(SES.emailsTo(adManager))
                             .extracting(SesServer.Request::subject)
                             .containsExactlyInAnyOrder(
                                     "[Test Cellar] 광고 중단 요청: Barolo",
                                     "[Test Cellar] 광고 재개 요청: Barolo");
                 });
-        assertThat(SES.mailsTo(stockManager).getFirst().text()).contains("HTTP 503", "10회");
+        assertThat(SES.emailsTo(stockManager).getFirst().text()).contains("HTTP 503", "10회");
         assertThat(
-                        jdbc.sql("select count(*) from mail where cause like :cause")
+                        jdbc.sql("select count(*) from email where cause like :cause")
                                 .param("cause", wine + "/product/%")
                                 .query(Long.class)
                                 .single())
@@ -193,7 +193,7 @@ class RestockServiceIT {
     // Restocks.
 
     @Test
-    void a_minor_gets_the_mails_about_an_order_but_no_notice() {
+    void a_minor_gets_the_emails_about_an_order_but_no_notice() {
         USERS.send(
                 new UserEvent.CustomerChanged(
                         jane,
@@ -204,11 +204,11 @@ class RestockServiceIT {
                         TestClock.now(),
                         new AccountState(List.of(), false, false, null, true, null)));
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
-        awaitMails(jane, "OUT_OF_STOCK", 1);
+        awaitEmails(jane, "OUT_OF_STOCK", 1);
 
         PRODUCTS.send(replenished(3, TestClock.now()));
 
-        await().until(() -> mails(jane, "RESTOCK") == 1);
+        await().until(() -> emails(jane, "RESTOCK") == 1);
         await().until(() -> statusOf(jane, "RESTOCK").equals("WITHDRAWN"));
     }
 
@@ -226,54 +226,54 @@ class RestockServiceIT {
                         "en",
                         TestClock.now(),
                         new AccountState(List.of(), false, false, refusal)));
-        awaitMails(jane, "CONSENT_WITHDRAWN", 1);
+        awaitEmails(jane, "CONSENT_WITHDRAWN", 1);
         var other = newProduct();
 
         OUTCOMES.send(lost(jane, other, newOrder(), TestClock.now()));
         PRODUCTS.send(replenished(3, TestClock.now()));
-        awaitMails(jane, "OUT_OF_STOCK", 2);
+        awaitEmails(jane, "OUT_OF_STOCK", 2);
         awaitVersion(3);
 
         assertThat(subscriptions(other)).isZero();
-        assertThat(mails(jane, "RESTOCK")).isEqualTo(1);
+        assertThat(emails(jane, "RESTOCK")).isEqualTo(1);
         put(wine).expectStatus().is2xxSuccessful();
         PRODUCTS.send(replenished(5, TestClock.now()));
-        awaitMails(jane, "RESTOCK", 2);
+        awaitEmails(jane, "RESTOCK", 2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ko", "en"})
-    void a_subscription_gets_one_mail_for_each_of_three_restocks(String locale) {
+    void a_subscription_gets_one_email_for_each_of_three_restocks(String locale) {
         register(jane, locale);
         var order = newOrder();
         OUTCOMES.send("lost", lost(jane, order, TestClock.now()));
-        awaitMails(jane, "OUT_OF_STOCK", 1);
+        awaitEmails(jane, "OUT_OF_STOCK", 1);
 
         PRODUCTS.send("first", replenished(1, TestClock.now()));
-        awaitMails(jane, "RESTOCK", 1);
+        awaitEmails(jane, "RESTOCK", 1);
         PRODUCTS.send(new StockDepleted(wine, 2, "Barolo", TestClock.now()));
         PRODUCTS.send("first", replenished(1, TestClock.now()));
         OUTCOMES.send("lost", lost(jane, order, TestClock.now()));
         PRODUCTS.send(replenished(3, TestClock.now()));
-        awaitMails(jane, "RESTOCK", 2);
+        awaitEmails(jane, "RESTOCK", 2);
         PRODUCTS.send(replenished(5, TestClock.now()));
-        awaitMails(jane, "RESTOCK", 3);
+        awaitEmails(jane, "RESTOCK", 3);
         assertThat(subscriptions()).isZero();
         PRODUCTS.send(replenished(7, TestClock.now()));
         awaitVersion(7);
 
-        assertThat(mails(jane, "RESTOCK")).isEqualTo(3);
-        assertThat(mails(jane, "OUT_OF_STOCK")).isEqualTo(1);
-        var mail = restockMailTo(jane);
-        assertThat(mail.subject())
+        assertThat(emails(jane, "RESTOCK")).isEqualTo(3);
+        assertThat(emails(jane, "OUT_OF_STOCK")).isEqualTo(1);
+        var email = restockEmailTo(jane);
+        assertThat(email.subject())
                 .isEqualTo(
                         locale.equals("ko")
                                 ? "[Test Cellar] 재입고 안내: Barolo"
                                 : "[Test Cellar] Back in stock: Barolo");
-        assertThat(mail.text()).contains(SHOP_URL + "/products/" + wine);
-        var headers = mail.body().at("/Content/Simple/Headers");
+        assertThat(email.text()).contains(SHOP_URL + "/products/" + wine);
+        var headers = email.body().at("/Content/Simple/Headers");
         assertThat(headers.at("/1/Name").asString()).isEqualTo("List-Unsubscribe");
-        assertThat(headers.at("/1/Value").asString()).isEqualTo("<" + linkIn(mail) + ">");
+        assertThat(headers.at("/1/Value").asString()).isEqualTo("<" + linkIn(email) + ">");
         assertThat(headers.at("/2/Name").asString()).isEqualTo("List-Unsubscribe-Post");
         assertThat(headers.at("/2/Value").asString()).isEqualTo("List-Unsubscribe=One-Click");
     }
@@ -288,14 +288,14 @@ class RestockServiceIT {
         }
 
         PRODUCTS.send(replenished(1, TestClock.now()));
-        awaitMails(lee, "RESTOCK", 1);
+        awaitEmails(lee, "RESTOCK", 1);
         OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(300), false));
         await().until(() -> subscriptions() == 2);
         PRODUCTS.send(replenished(3, TestClock.now()));
 
-        awaitMails(kim, "RESTOCK", 2);
-        awaitMails(lee, "RESTOCK", 2);
-        assertThat(mails(jane, "RESTOCK")).as("she has ordered the wine").isEqualTo(1);
+        awaitEmails(kim, "RESTOCK", 2);
+        awaitEmails(lee, "RESTOCK", 2);
+        assertThat(emails(jane, "RESTOCK")).as("she has ordered the wine").isEqualTo(1);
     }
 
     @Test
@@ -304,24 +304,24 @@ class RestockServiceIT {
         var order = new OrderId(UuidCreator.getTimeOrderedEpoch(TestClock.now().minusSeconds(60)));
         var completed = completed(order, TestClock.now().plusSeconds(300), false);
         OUTCOMES.send(completed);
-        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 1);
+        await().until(() -> emails(jane, "PAYMENT_REQUEST") == 1);
         put(wine).expectStatus().isNoContent();
 
         OUTCOMES.send(completed);
         OUTCOMES.sendAfter(completed, lost(jane, newProduct(), newOrder(), TestClock.now()));
-        awaitMails(jane, "OUT_OF_STOCK", 1);
+        awaitEmails(jane, "OUT_OF_STOCK", 1);
 
         assertThat(isSubscribed()).isTrue();
     }
 
     @Test
     void without_the_setting_only_customers_who_ask_get_a_notice(
-            @Autowired UnsentMailRepository unsentMails, @Autowired MailLockRepository locks) {
+            @Autowired UnsentEmailRepository unsentEmails, @Autowired EmailLockRepository locks) {
         var askedOnly =
                 new RestockNoticeService(
                         restockSubscriptions,
-                        mails,
-                        unsentMails,
+                        emails,
+                        unsentEmails,
                         new RestockSettings(false, 3),
                         TestClock.RUNNING,
                         locks);
@@ -341,13 +341,13 @@ class RestockServiceIT {
         awaitVersion(1);
 
         OUTCOMES.send(lost(jane, order, canceledAt));
-        awaitMails(jane, "RESTOCK", 1);
+        awaitEmails(jane, "RESTOCK", 1);
 
         for (int i = 2; i <= 4; i++) {
             PRODUCTS.send(replenished(i, canceledAt.plusSeconds(2 + i)));
             awaitVersion(i);
         }
-        assertThat(mails(jane, "RESTOCK")).as("three in all").isEqualTo(3);
+        assertThat(emails(jane, "RESTOCK")).as("three in all").isEqualTo(3);
     }
 
     @Test
@@ -355,17 +355,17 @@ class RestockServiceIT {
         register(jane, "en");
         var restock = TestClock.now().minusSeconds(60);
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
-        awaitMails(jane, "OUT_OF_STOCK", 1);
+        awaitEmails(jane, "OUT_OF_STOCK", 1);
 
         PRODUCTS.send(replenished(1, restock));
         awaitVersion(1);
-        assertThat(mails(jane, "RESTOCK")).as("it was gone again when she ordered").isZero();
+        assertThat(emails(jane, "RESTOCK")).as("it was gone again when she ordered").isZero();
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
-        awaitMails(jane, "OUT_OF_STOCK", 2);
-        assertThat(mails(jane, "RESTOCK")).isZero();
+        awaitEmails(jane, "OUT_OF_STOCK", 2);
+        assertThat(emails(jane, "RESTOCK")).isZero();
         PRODUCTS.send(replenished(2, TestClock.now()));
 
-        awaitMails(jane, "RESTOCK", 1);
+        awaitEmails(jane, "RESTOCK", 1);
     }
 
     @Test
@@ -377,14 +377,14 @@ class RestockServiceIT {
         awaitVersion(1);
 
         OUTCOMES.send(lost(jane, order, placed.plusSeconds(50)));
-        awaitMails(jane, "RESTOCK", 1);
+        awaitEmails(jane, "RESTOCK", 1);
         PRODUCTS.send(replenished(2, TestClock.now()));
 
-        awaitMails(jane, "RESTOCK", 2);
+        awaitEmails(jane, "RESTOCK", 2);
     }
 
     @Test
-    void concurrent_orders_and_restocks_lead_to_one_mail_each()
+    void concurrent_orders_and_restocks_lead_to_one_email_each()
             throws InterruptedException, ExecutionException {
         var wines = IntStream.range(0, 60).mapToObj(_ -> newProduct()).toList();
         var canceledAt = TestClock.now().truncatedTo(ChronoUnit.MICROS);
@@ -414,14 +414,14 @@ class RestockServiceIT {
         }
 
         for (var one : wines) {
-            assertThat(restockMails(one)).isEqualTo(4);
+            assertThat(restockEmails(one)).isEqualTo(4);
             assertThat(subscriptions(one)).isEqualTo(4);
         }
     }
 
     @Test
     @Tag("nightly")
-    void thousands_of_subscribers_get_one_mail_each() {
+    void thousands_of_subscribers_get_one_email_each() {
         var canceledAt = TestClock.now();
         var lost =
                 IntStream.range(0, 5_050)
@@ -435,7 +435,7 @@ class RestockServiceIT {
         PRODUCTS.send("first", restock);
         awaitVersion(1);
 
-        assertThat(restockMails(wine)).isEqualTo(5_050);
+        assertThat(restockEmails(wine)).isEqualTo(5_050);
     }
 
     @Test
@@ -448,7 +448,7 @@ class RestockServiceIT {
 
         await().until(() -> subscriptions() == 0);
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
-        await().until(() -> mails(jane, "OUT_OF_STOCK") == 2);
+        await().until(() -> emails(jane, "OUT_OF_STOCK") == 2);
         assertThat(subscriptions()).isZero();
     }
 
@@ -467,13 +467,13 @@ class RestockServiceIT {
         assertThat(isSubscribed()).isFalse();
         PRODUCTS.send(replenished(1, TestClock.now()));
         awaitVersion(1);
-        assertThat(mails(jane, "RESTOCK")).isZero();
+        assertThat(emails(jane, "RESTOCK")).isZero();
 
         put(wine).expectStatus().isNoContent();
         // A restock shortly before the request may arrive after it.
         PRODUCTS.send(replenished(2, TestClock.now().minusSeconds(5)));
 
-        awaitMails(jane, "RESTOCK", 1);
+        awaitEmails(jane, "RESTOCK", 1);
     }
 
     @Test
@@ -543,20 +543,20 @@ class RestockServiceIT {
 
         // Losing again does not subscribe, whichever of the two is heard first.
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
-        awaitMails(jane, "OUT_OF_STOCK", 2);
+        awaitEmails(jane, "OUT_OF_STOCK", 2);
         PRODUCTS.send(replenished(2, TestClock.now().plusSeconds(1)));
         awaitVersion(2);
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
-        awaitMails(jane, "OUT_OF_STOCK", 3);
-        assertThat(mails(jane, "RESTOCK")).isEqualTo(1);
+        awaitEmails(jane, "OUT_OF_STOCK", 3);
+        assertThat(emails(jane, "RESTOCK")).isEqualTo(1);
 
         put(wine).expectStatus().isNoContent();
         PRODUCTS.send(replenished(3, TestClock.now().plusSeconds(1)));
-        awaitMails(jane, "RESTOCK", 2);
+        awaitEmails(jane, "RESTOCK", 2);
     }
 
     @Test
-    void a_mail_program_can_unsubscribe_with_one_click() {
+    void an_email_program_can_unsubscribe_with_one_click() {
         register(jane, "en");
         put(wine).expectStatus().isNoContent();
         var other = newProduct();
@@ -632,12 +632,12 @@ class RestockServiceIT {
     }
 
     @Test
-    void the_link_withdraws_a_mail_that_is_not_sent_yet() {
-        // Without the customer's address the mail is not sent yet.
+    void the_link_withdraws_an_email_that_is_not_sent_yet() {
+        // Without the customer's address the email is not sent yet.
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
         await().until(() -> subscriptions() == 1);
         PRODUCTS.send(replenished(1, TestClock.now()));
-        await().until(() -> mails(jane, "RESTOCK") == 1);
+        await().until(() -> emails(jane, "RESTOCK") == 1);
 
         confirm(pathOf(jane));
 
@@ -670,7 +670,7 @@ class RestockServiceIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"ko", "en"})
-    void a_customer_gets_a_mail_for_each_step_of_a_paid_order(String locale) {
+    void a_customer_gets_an_email_for_each_step_of_a_paid_order(String locale) {
         register(jane, locale);
         var order = newOrder();
         var now = TestClock.now();
@@ -693,45 +693,45 @@ class RestockServiceIT {
                         order, 8, jane, 170_000, now, null, null, false, List.of(), List.of(), null,
                         null, null, null));
 
-        awaitMails(jane, "ORDER_REFUNDED", 1);
-        awaitMails(jane, "ORDER_SHIPPED", 1);
-        awaitMails(jane, "ORDER_PAID", 1);
+        awaitEmails(jane, "ORDER_REFUNDED", 1);
+        awaitEmails(jane, "ORDER_SHIPPED", 1);
+        awaitEmails(jane, "ORDER_PAID", 1);
         boolean korean = locale.equals("ko");
-        assertThat(SES.mailsTo(address(jane)))
+        assertThat(SES.emailsTo(address(jane)))
                 .hasSize(3)
-                .anyMatch(mail -> mail.text().contains(korean ? "결제 금액: 170,000원" : "₩170,000"))
-                .anyMatch(mail ->
-                        mail.text().contains(korean ? "운송장 번호: 12-34" : "Tracking number: 12-34"))
-                .anyMatch(mail ->
-                        mail.text().contains(korean ? "환불 금액: 170,000원" : "Amount refunded"));
+                .anyMatch(email -> email.text().contains(korean ? "결제 금액: 170,000원" : "₩170,000"))
+                .anyMatch(email ->
+                        email.text().contains(korean ? "운송장 번호: 12-34" : "Tracking number: 12-34"))
+                .anyMatch(email ->
+                        email.text().contains(korean ? "환불 금액: 170,000원" : "Amount refunded"));
     }
 
     @Test
-    void a_timed_out_order_has_its_deadline_in_the_mail() {
+    void a_timed_out_order_has_its_deadline_in_the_email() {
         register(jane, "en");
         var order = newOrder();
         var dueAt = Instant.parse("2026-03-05T05:05:37Z");
         OUTCOMES.send(completed(order, dueAt, false));
         OUTCOMES.send(ended(order, CancelReason.PAYMENT_TIMEOUT));
 
-        awaitMails(jane, "ORDER_TIMED_OUT", 1);
+        awaitEmails(jane, "ORDER_TIMED_OUT", 1);
 
-        assertThat(SES.mailsTo(address(jane)))
-                .anyMatch(mail ->
-                        mail.text()
+        assertThat(SES.emailsTo(address(jane)))
+                .anyMatch(email ->
+                        email.text()
                                 .contains(
                                         "We did not receive your payment by Thursday, 5 March 2026,"
                                                 + " 14:05 (Korean Standard Time)"));
     }
 
     @Test
-    void a_filled_backorder_has_a_mail_of_its_own() {
+    void a_filled_backorder_has_an_email_of_its_own() {
         register(jane, "en");
 
         OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(1), true));
 
-        awaitMails(jane, "RESERVED_AFTER_WAIT", 1);
-        assertThat(SES.mailsTo(address(jane)).getFirst().subject()).contains("is now available");
+        awaitEmails(jane, "RESERVED_AFTER_WAIT", 1);
+        assertThat(SES.emailsTo(address(jane)).getFirst().subject()).contains("is now available");
     }
 
     @Test
@@ -740,7 +740,7 @@ class RestockServiceIT {
         var order = newOrder();
         var now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
         OUTCOMES.send(won(order, now.plusSeconds(300)));
-        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 1);
+        await().until(() -> emails(jane, "PAYMENT_REQUEST") == 1);
 
         ORDERS.send(
                 new OrderEvent.PaymentPageOpened(
@@ -757,12 +757,12 @@ class RestockServiceIT {
 
         OUTCOMES.send(won(newOrder(), TestClock.now().plusSeconds(300)));
         OUTCOMES.send(won(newOrder(), TestClock.now().plus(Duration.ofDays(1))));
-        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 2);
-        awaitMails(jane, "PAYMENT_REQUEST", 1);
+        await().until(() -> emails(jane, "PAYMENT_REQUEST") == 2);
+        awaitEmails(jane, "PAYMENT_REQUEST", 1);
 
         TestClock.RUNNING.advance(Duration.ofMinutes(2));
 
-        awaitMails(jane, "PAYMENT_REQUEST", 2);
+        awaitEmails(jane, "PAYMENT_REQUEST", 2);
     }
 
     @Test
@@ -773,17 +773,17 @@ class RestockServiceIT {
         var now = TestClock.now();
         OUTCOMES.send(completed(paid, now.plusSeconds(300), false));
         OUTCOMES.send(completed(abandoned, now.plusSeconds(300), false));
-        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 2);
+        await().until(() -> emails(jane, "PAYMENT_REQUEST") == 2);
         assertThat(requestToPayDueAt(paid)).isAfterOrEqualTo(now.plusSeconds(120));
 
         ORDERS.send(new OrderPaid(paid, 5, jane, 2, 170_000, now, purchase(2, 170_000)));
-        awaitMails(jane, "ORDER_PAID", 1);
+        awaitEmails(jane, "ORDER_PAID", 1);
         TestClock.RUNNING.advance(Duration.ofMinutes(2));
 
-        awaitMails(jane, "PAYMENT_REQUEST", 1);
-        assertThat(SES.mailsTo(address(jane))).hasSize(2);
-        assertThat(SES.mailsTo(address(jane)).getLast().text()).contains(abandoned.toString());
-        assertThat(mails(jane, "PAYMENT_REMINDER")).isZero();
+        awaitEmails(jane, "PAYMENT_REQUEST", 1);
+        assertThat(SES.emailsTo(address(jane))).hasSize(2);
+        assertThat(SES.emailsTo(address(jane)).getLast().text()).contains(abandoned.toString());
+        assertThat(emails(jane, "PAYMENT_REMINDER")).isZero();
     }
 
     @Test
@@ -805,10 +805,10 @@ class RestockServiceIT {
                         null,
                         now,
                         List.of()));
-        await().until(() -> mails(jane, "PAYMENT_INSTRUCTIONS") == 1);
+        await().until(() -> emails(jane, "PAYMENT_INSTRUCTIONS") == 1);
 
         OUTCOMES.send(completed(order, now.plusSeconds(300), false));
-        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 1);
+        await().until(() -> emails(jane, "PAYMENT_REQUEST") == 1);
         TestClock.RUNNING.advance(Duration.ofMinutes(2));
 
         await().until(() -> statusOf(jane, "PAYMENT_REQUEST").equals("WITHDRAWN"));
@@ -822,8 +822,8 @@ class RestockServiceIT {
         var extended = newOrder();
         OUTCOMES.send(completed(newOrder(), tomorrow, false));
         OUTCOMES.send(completed(extended, now.plusSeconds(300), false));
-        await().until(() -> mails(jane, "PAYMENT_REQUEST") == 2);
-        assertThat(mails(jane, "PAYMENT_REMINDER")).isOne();
+        await().until(() -> emails(jane, "PAYMENT_REQUEST") == 2);
+        assertThat(emails(jane, "PAYMENT_REMINDER")).isOne();
 
         ORDERS.send(
                 new OrderEvent.PaymentRequestRevised(
@@ -837,7 +837,7 @@ class RestockServiceIT {
                         null,
                         now));
 
-        await().until(() -> mails(jane, "PAYMENT_REMINDER") == 2);
+        await().until(() -> emails(jane, "PAYMENT_REMINDER") == 2);
     }
 
     // Reminders, for customers who were served after a wait.
@@ -849,12 +849,12 @@ class RestockServiceIT {
         var dueAt = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
 
         OUTCOMES.send(completed(order, dueAt, true));
-        awaitMails(jane, "RESERVED_AFTER_WAIT", 1);
+        awaitEmails(jane, "RESERVED_AFTER_WAIT", 1);
 
         assertThat(statusOf(jane, "PAYMENT_REMINDER")).isEqualTo("PENDING");
         assertThat(
                         jdbc.sql(
-                                        "select due_at from mail where cause = :order and kind = 'PAYMENT_REMINDER'")
+                                        "select due_at from email where cause = :order and kind = 'PAYMENT_REMINDER'")
                                 .param("order", order.toString())
                                 .query(OffsetDateTime.class)
                                 .single()
@@ -863,18 +863,18 @@ class RestockServiceIT {
 
         TestClock.RUNNING.advanceTo(dueAt.minusSeconds(60));
 
-        awaitMails(jane, "PAYMENT_REMINDER", 1);
-        assertThat(SES.mailsTo(address(jane)).getLast().subject()).contains("Please pay by");
+        awaitEmails(jane, "PAYMENT_REMINDER", 1);
+        assertThat(SES.emailsTo(address(jane)).getLast().subject()).contains("Please pay by");
     }
 
     @Test
-    void more_time_to_pay_moves_the_reminder_and_the_deadline_in_later_mails() {
+    void more_time_to_pay_moves_the_reminder_and_the_deadline_in_later_emails() {
         register(jane, "en");
         var order = newOrder();
         var dueAt = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
         var later = Instant.parse("2096-03-05T05:05:37Z");
         OUTCOMES.send(completed(order, dueAt, true));
-        await().until(() -> mails(jane, "PAYMENT_REMINDER") == 1);
+        await().until(() -> emails(jane, "PAYMENT_REMINDER") == 1);
 
         ORDERS.send(new PaymentExtended(order, 3, later, later.plusSeconds(60)));
 
@@ -883,7 +883,7 @@ class RestockServiceIT {
                                 jdbc.sql(
                                                 """
                                                 select due_at
-                                                from mail
+                                                from email
                                                 where cause = :order and kind = 'PAYMENT_REMINDER'
                                                 """)
                                         .param("order", order.toString())
@@ -892,9 +892,9 @@ class RestockServiceIT {
                                         .toInstant())
                         .isEqualTo(later.minusSeconds(60)));
         OUTCOMES.send(ended(order, CancelReason.PAYMENT_TIMEOUT));
-        awaitMails(jane, "ORDER_TIMED_OUT", 1);
-        assertThat(SES.mailsTo(address(jane)))
-                .anyMatch(mail -> mail.text().contains("payment by Monday, 5 March 2096, 14:05"));
+        awaitEmails(jane, "ORDER_TIMED_OUT", 1);
+        assertThat(SES.emailsTo(address(jane)))
+                .anyMatch(email -> email.text().contains("payment by Monday, 5 March 2096, 14:05"));
     }
 
     @Test
@@ -908,8 +908,8 @@ class RestockServiceIT {
         for (var order : List.of(paid, authorized, cancelling, canceled)) {
             OUTCOMES.send(completed(order, dueAt, true));
         }
-        await().until(() -> mails(jane, "PAYMENT_REMINDER") == 4);
-        awaitMails(jane, "RESERVED_AFTER_WAIT", 4);
+        await().until(() -> emails(jane, "PAYMENT_REMINDER") == 4);
+        awaitEmails(jane, "RESERVED_AFTER_WAIT", 4);
 
         ORDERS.send(
                 new OrderPaid(paid, 5, jane, 2, 170_000, TestClock.now(), purchase(2, 170_000)));
@@ -920,8 +920,8 @@ class RestockServiceIT {
         OUTCOMES.send(ended(canceled, CancelReason.OPERATOR));
 
         await().until(() -> withdrawn(jane) == 4);
-        assertThat(SES.mailsTo(address(jane)))
-                .noneMatch(mail -> mail.subject().contains("Please pay by"));
+        assertThat(SES.emailsTo(address(jane)))
+                .noneMatch(email -> email.subject().contains("Please pay by"));
         http.get()
                 .uri("/api/notifications?status=WITHDRAWN&orderId=" + paid)
                 .header(HttpHeaders.AUTHORIZATION, "Bearer " + admin(jane))
@@ -953,7 +953,7 @@ class RestockServiceIT {
         await().until(() -> withdrawn(jane) == 2);
         assertThat(
                         count(
-                                "select count(*) from mail where customer_id = :id and kind = :kind and status = 'WITHDRAWN'",
+                                "select count(*) from email where customer_id = :id and kind = :kind and status = 'WITHDRAWN'",
                                 jane.value(),
                                 "RESERVED_AFTER_WAIT"))
                 .isEqualTo(2);
@@ -965,8 +965,8 @@ class RestockServiceIT {
 
         OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(119), true));
 
-        awaitMails(jane, "RESERVED_AFTER_WAIT", 1);
-        assertThat(mails(jane, "PAYMENT_REMINDER")).isZero();
+        awaitEmails(jane, "RESERVED_AFTER_WAIT", 1);
+        assertThat(emails(jane, "PAYMENT_REMINDER")).isZero();
     }
 
     // Given, when.
@@ -979,10 +979,10 @@ class RestockServiceIT {
 
     private SesServer.Request tellOfARestock() {
         OUTCOMES.send(lost(jane, newOrder(), TestClock.now()));
-        awaitMails(jane, "OUT_OF_STOCK", 1);
+        awaitEmails(jane, "OUT_OF_STOCK", 1);
         PRODUCTS.send(replenished(1, TestClock.now()));
-        awaitMails(jane, "RESTOCK", 1);
-        return restockMailTo(jane);
+        awaitEmails(jane, "RESTOCK", 1);
+        return restockEmailTo(jane);
     }
 
     private void register(CustomerId customer, String locale) {
@@ -1029,7 +1029,7 @@ class RestockServiceIT {
     }
 
     private Instant requestToPayDueAt(OrderId order) {
-        return jdbc.sql("select due_at from mail where cause = :order and kind = 'PAYMENT_REQUEST'")
+        return jdbc.sql("select due_at from email where cause = :order and kind = 'PAYMENT_REQUEST'")
                 .param("order", order.toString())
                 .query(OffsetDateTime.class)
                 .single()
@@ -1129,32 +1129,32 @@ class RestockServiceIT {
 
     // Then.
 
-    /// Where a link to end this wine's mails leads.
+    /// Where a link to end this wine's emails leads.
     private String pathOf(CustomerId customer) {
         return TestLinks.at(SHOP_URL).to(customer, wine).toString().replace(SHOP_URL, "");
     }
 
-    private static String linkIn(SesServer.Request mail) {
-        var text = mail.text();
+    private static String linkIn(SesServer.Request email) {
+        var text = email.text();
         int start = text.indexOf(LINK);
         return text.substring(start, text.indexOf('\n', start));
     }
 
-    private static SesServer.Request restockMailTo(CustomerId customer) {
-        return SES.mailsTo(address(customer)).stream()
-                .filter(mail -> mail.text().contains(LINK))
+    private static SesServer.Request restockEmailTo(CustomerId customer) {
+        return SES.emailsTo(address(customer)).stream()
+                .filter(email -> email.text().contains(LINK))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /// Waits until so many mails of a kind have left.
-    private void awaitMails(CustomerId customer, String kind, int count) {
+    /// Waits until so many emails of a kind have left.
+    private void awaitEmails(CustomerId customer, String kind, int count) {
         sending.await()
-                .alias(count + " mails " + kind)
+                .alias(count + " emails " + kind)
                 .until(() ->
                         count(
                                         """
-                                        select count(*) from mail
+                                        select count(*) from email
                                         where customer_id = :id and kind = :kind and status = 'SENT'
                                         """,
                                         customer.value(),
@@ -1174,9 +1174,9 @@ class RestockServiceIT {
                                 .equals(version));
     }
 
-    private long mails(CustomerId customer, String kind) {
+    private long emails(CustomerId customer, String kind) {
         return count(
-                "select count(*) from mail where customer_id = :id and kind = :kind",
+                "select count(*) from email where customer_id = :id and kind = :kind",
                 customer.value(),
                 kind);
     }
@@ -1184,7 +1184,7 @@ class RestockServiceIT {
     private long withdrawn(CustomerId customer) {
         return count(
                 """
-                select count(*) from mail
+                select count(*) from email
                 where customer_id = :id and kind = :kind and status = 'WITHDRAWN'
                 """,
                 customer.value(),
@@ -1192,7 +1192,7 @@ class RestockServiceIT {
     }
 
     private String statusOf(CustomerId customer, String kind) {
-        return jdbc.sql("select status from mail where customer_id = :id and kind = :kind")
+        return jdbc.sql("select status from email where customer_id = :id and kind = :kind")
                 .param("id", customer.value())
                 .param("kind", kind)
                 .query(String.class)
@@ -1203,8 +1203,8 @@ class RestockServiceIT {
         return jdbc.sql(sql).param("id", id).param("kind", kind).query(Long.class).single();
     }
 
-    private long restockMails(ProductId product) {
-        return jdbc.sql("select count(*) from mail where cause like :prefix")
+    private long restockEmails(ProductId product) {
+        return jdbc.sql("select count(*) from email where cause like :prefix")
                 .param("prefix", product + "/restock/%")
                 .query(Long.class)
                 .single();

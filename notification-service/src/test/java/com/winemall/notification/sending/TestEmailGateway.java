@@ -1,6 +1,6 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.SendResult;
 import java.util.List;
@@ -8,19 +8,19 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
-/// Accepts every mail and records it, unless another answer is set.
+/// Accepts every email and records it, unless another answer is set.
 final class TestEmailGateway implements EmailGateway {
 
     private final Queue<Received> received = new ConcurrentLinkedQueue<>();
-    private volatile Function<Email, SendResult> answer =
-            email -> new SendResult.Sent("message-of-" + email.mail());
+    private volatile Function<RenderedEmail, SendResult> answer =
+            email -> new SendResult.Sent("message-of-" + email.id());
 
-    void answer(Function<Email, SendResult> other) {
+    void answer(Function<RenderedEmail, SendResult> other) {
         answer = other;
     }
 
     @Override
-    public SendResult send(Email email) {
+    public SendResult send(RenderedEmail email) {
         received.add(new Received(email, System.nanoTime()));
         return answer.apply(email);
     }
@@ -29,5 +29,5 @@ final class TestEmailGateway implements EmailGateway {
         return List.copyOf(received);
     }
 
-    record Received(Email email, long nanoTime) {}
+    record Received(RenderedEmail email, long nanoTime) {}
 }

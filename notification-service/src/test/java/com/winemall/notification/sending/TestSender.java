@@ -1,10 +1,10 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.mail.MailDatabase;
-import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.email.EmailDatabase;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.EmailGateway;
-import com.winemall.notification.sending.MailClaimRepository.Attempt;
+import com.winemall.notification.sending.EmailClaimRepository.Attempt;
 import com.winemall.notification.template.TestEmails;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.test.TestClock;
@@ -23,32 +23,32 @@ import org.springframework.boot.logging.LoggingSystem;
 final class TestSender implements AutoCloseable {
 
     static {
-        // One line for each mail, and tests send many.
+        // One line for each email, and tests send many.
         LoggingSystem.get(TestSender.class.getClassLoader())
-                .setLogLevel(MailDeliveryJob.class.getName(), LogLevel.OFF);
+                .setLogLevel(EmailDeliveryJob.class.getName(), LogLevel.OFF);
     }
 
     final MeterRegistry meters = new SimpleMeterRegistry();
 
     final List<String> bounced = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
-    private final GroupCommit<ClaimedMail, Boolean> starts;
+    private final GroupCommit<ClaimedEmail, Boolean> starts;
     private final GroupCommit<Attempt, Boolean> results;
-    private final MailDeliveryJob sender;
+    private final EmailDeliveryJob sender;
 
     private TestSender(
-            MailDatabase database,
-            MailClaimRepository mails,
+            EmailDatabase database,
+            EmailClaimRepository emails,
             EmailWriter writer,
             EmailGateway gateway,
-            MailSettings settings) {
-        var metrics = new MailMetrics(meters);
-        var sweeper = new MailSweepJob(database.recipients, mails, metrics);
-        starts = MailCommitConfiguration.mailStarts(mails);
-        results = MailCommitConfiguration.mailResults(mails);
+            EmailSettings settings) {
+        var metrics = new EmailMetrics(meters);
+        var sweeper = new EmailSweepJob(database.recipients, emails, metrics);
+        starts = EmailCommitConfiguration.emailStarts(emails);
+        results = EmailCommitConfiguration.emailResults(emails);
         sender =
-                new MailDeliveryJob(
-                        mails,
+                new EmailDeliveryJob(
+                        emails,
                         writer,
                         List.of(),
                         gateway,
@@ -73,33 +73,33 @@ final class TestSender implements AutoCloseable {
                         TimeUnit.MILLISECONDS);
     }
 
-    static TestSender start(MailDatabase database, EmailGateway gateway, MailSettings settings) {
+    static TestSender start(EmailDatabase database, EmailGateway gateway, EmailSettings settings) {
         return start(database, claims(database, settings), gateway, settings);
     }
 
     static TestSender start(
-            MailDatabase database,
-            MailClaimRepository mails,
+            EmailDatabase database,
+            EmailClaimRepository emails,
             EmailGateway gateway,
-            MailSettings settings) {
-        return new TestSender(database, mails, TestEmails.WRITER, gateway, settings);
+            EmailSettings settings) {
+        return new TestSender(database, emails, TestEmails.WRITER, gateway, settings);
     }
 
     static TestSender start(
-            MailDatabase database,
+            EmailDatabase database,
             EmailWriter writer,
             EmailGateway gateway,
-            MailSettings settings) {
+            EmailSettings settings) {
         return new TestSender(database, claims(database, settings), writer, gateway, settings);
     }
 
-    static MailClaimRepository claims(MailDatabase database, MailSettings settings) {
-        return new MailClaimRepository(
+    static EmailClaimRepository claims(EmailDatabase database, EmailSettings settings) {
+        return new EmailClaimRepository(
                 database.statements, settings, () -> TestSettings.KOREAN_SHOP, TestClock.RUNNING);
     }
 
     double count(String result) {
-        return meters.counter("winemall.mail." + result, "kind", "PAYMENT_REQUEST").count();
+        return meters.counter("winemall.email." + result, "kind", "PAYMENT_REQUEST").count();
     }
 
     @Override

@@ -13,8 +13,8 @@ import com.winemall.contracts.user.LinkRequest.SecurityChangeMade;
 import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.NotificationTest;
-import com.winemall.notification.mail.SomeMails;
-import com.winemall.notification.sending.MailSending;
+import com.winemall.notification.email.SomeEmails;
+import com.winemall.notification.sending.EmailSending;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.util.List;
@@ -39,20 +39,20 @@ class SecurityNoticesIT {
     private final RestTestClient http;
     private final JdbcClient jdbc;
     private final AdministratorNoticeJob notices;
-    private final MailSending sending;
+    private final EmailSending sending;
     private final CustomerId administrator = register("en");
 
     SecurityNoticesIT(
             @LocalServerPort int port,
             JdbcClient jdbc,
             AdministratorNoticeJob notices,
-            MailSending sending) {
+            EmailSending sending) {
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
         this.jdbc = jdbc;
         this.notices = notices;
         this.sending = sending;
         // Notices that other tests have left must not reach this administrator.
-        notices.writeMails();
+        notices.writeEmails();
         SERVICES.administrators = List.of(administrator);
     }
 
@@ -78,13 +78,13 @@ class SecurityNoticesIT {
         SERVICES.isDown = true;
         LINKS.send(change);
         await().until(() -> waiting() == 1);
-        notices.writeMails();
+        notices.writeEmails();
         assertThat(waiting()).isOne();
 
         SERVICES.isDown = false;
-        assertThat(awaitMails(administrator, 1).getFirst())
+        assertThat(awaitEmails(administrator, 1).getFirst())
                 .contains("role was changed", "lee@example.com", "Role: Accounting", "Kim");
-        assertThat(awaitMails(removed, 1).getFirst()).contains("역할: 회계");
+        assertThat(awaitEmails(removed, 1).getFirst()).contains("역할: 회계");
 
         LINKS.send(change);
         LINKS.send(
@@ -97,7 +97,7 @@ class SecurityNoticesIT {
                         List.of(),
                         null,
                         TestClock.now()));
-        assertThat(awaitMails(administrator, 2).getLast()).containsPattern("Till 1\\s+Till 2");
+        assertThat(awaitEmails(administrator, 2).getLast()).containsPattern("Till 1\\s+Till 2");
     }
 
     @Test
@@ -114,7 +114,7 @@ class SecurityNoticesIT {
         call(HttpMethod.POST, path + "/secret", recent, 200);
         call(HttpMethod.DELETE, path, old, 204);
 
-        assertThat(awaitMails(administrator, 3))
+        assertThat(awaitEmails(administrator, 3))
                 .allSatisfy(text ->
                         assertThat(text)
                                 .contains("Books", "books.example")
@@ -140,7 +140,7 @@ class SecurityNoticesIT {
     }
 
     private static CustomerId register(String locale) {
-        var id = SomeMails.newCustomer();
+        var id = SomeEmails.newCustomer();
         var confirmed = new AccountState(List.of(), false, false, null);
         USERS.send(
                 new CustomerRegistered(
@@ -148,12 +148,12 @@ class SecurityNoticesIT {
         return id;
     }
 
-    private List<String> awaitMails(CustomerId to, int count) {
+    private List<String> awaitEmails(CustomerId to, int count) {
         return sending.await()
                 .until(
                         () ->
-                                SES.mailsTo(to + "@example.com").stream()
-                                        .map(mail -> mail.text())
+                                SES.emailsTo(to + "@example.com").stream()
+                                        .map(email -> email.text())
                                         .toList(),
                         texts -> texts.size() == count);
     }

@@ -1,10 +1,10 @@
 package com.winemall.notification.template;
 
-import static com.winemall.notification.mail.SomeMails.DUE;
-import static com.winemall.notification.mail.SomeMails.ORDER;
-import static com.winemall.notification.mail.SomeMails.PAYMENT_REQUEST;
-import static com.winemall.notification.mail.SomeMails.canceled;
-import static com.winemall.notification.mail.SomeMails.claimed;
+import static com.winemall.notification.email.SomeEmails.DUE;
+import static com.winemall.notification.email.SomeEmails.ORDER;
+import static com.winemall.notification.email.SomeEmails.PAYMENT_REQUEST;
+import static com.winemall.notification.email.SomeEmails.canceled;
+import static com.winemall.notification.email.SomeEmails.claimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
@@ -19,23 +19,23 @@ import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Units;
 import com.winemall.contracts.order.Parcel;
-import com.winemall.notification.content.AccountMail;
+import com.winemall.notification.content.AccountEmail;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.FulfilmentMail;
+import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.Line;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.MailKind;
-import com.winemall.notification.content.NoticeMail;
-import com.winemall.notification.content.OfferMail;
-import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.content.OrderMail.OutOfStock;
-import com.winemall.notification.content.OrderMail.PaymentRequest;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.NoticeEmail;
+import com.winemall.notification.content.OfferEmail;
+import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.content.OrderEmail.OutOfStock;
+import com.winemall.notification.content.OrderEmail.PaymentRequest;
 import com.winemall.notification.content.Quantity;
-import com.winemall.notification.content.StaffMail;
-import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.SomeMails;
-import com.winemall.notification.mail.TestSettings;
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.content.StaffEmail;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.SomeEmails;
+import com.winemall.notification.email.TestSettings;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.Recipient;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -64,7 +64,7 @@ class MustacheEmailWriterTest {
 
     private static final ProductId WINE = new ProductId(ORDER.value());
 
-    private static final MailSettings SETTINGS = TestSettings.with(Map.of());
+    private static final EmailSettings SETTINGS = TestSettings.with(Map.of());
 
     private static final MustacheEmailWriter WRITER =
             new MustacheEmailWriter(
@@ -74,10 +74,10 @@ class MustacheEmailWriterTest {
     void a_withdrawal_is_confirmed_with_its_wine_and_time_and_a_refusal_has_its_reason() {
         var line = new Line(LocalizedText.of("Barolo", "바롤로"), new Amount(600_000), 2, 6);
         var confirmed =
-                new FulfilmentMail.WithdrawalConfirmed(
+                new FulfilmentEmail.WithdrawalConfirmed(
                         ORDER, line, Instant.parse("2026-12-04T05:07:00Z"), null);
-        var refused = new FulfilmentMail.WithdrawalEnded(ORDER, line, true, "It was opened.");
-        var kept = new FulfilmentMail.WithdrawalEnded(ORDER, line, false, null);
+        var refused = new FulfilmentEmail.WithdrawalEnded(ORDER, line, true, "It was opened.");
+        var kept = new FulfilmentEmail.WithdrawalEnded(ORDER, line, false, null);
 
         assertThat(write(confirmed, JANE).text())
                 .contains("Wine: Barolo, 2 cases of 6 bottles")
@@ -90,23 +90,23 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void the_stored_text_of_each_mail_about_an_order_is_the_one_that_staff_may_read()
+    void the_stored_text_of_each_email_about_an_order_is_the_one_that_staff_may_read()
             throws ReflectiveOperationException {
         var unclaimed = new Recipient(JANE.address(), "Jane", Language.ENGLISH, null, true);
-        for (var kind : Stream.of(MailKind.values()).filter(MailKind::isAboutOrder).toList()) {
-            var content = new SampleMails(3, 1, true, true).of(kind.contentType());
+        for (var kind : Stream.of(EmailKind.values()).filter(EmailKind::isAboutOrder).toList()) {
+            var content = new SampleEmails(3, 1, true, true).of(kind.contentType());
             for (var recipient : List.of(JANE, unclaimed)) {
-                var mail = claimed(kind, content, recipient);
+                var email = claimed(kind, content, recipient);
 
-                assertThat(WRITER.write(mail).textForStaff())
-                        .isEqualTo(WRITER.read(kind, mail.content(), "Jane", Language.ENGLISH));
+                assertThat(WRITER.write(email).textForStaff())
+                        .isEqualTo(WRITER.read(kind, email.content(), "Jane", Language.ENGLISH));
             }
         }
     }
 
     @Test
     void an_order_that_is_not_ready_after_all_takes_its_code_back() {
-        var notReady = new FulfilmentMail.ReadinessWithdrawn(ORDER);
+        var notReady = new FulfilmentEmail.ReadinessWithdrawn(ORDER);
 
         assertThat(write(notReady, JANE).text()).contains("no longer valid");
         assertThat(write(notReady, HANEUL).html()).contains("수령 코드는 사용하실 수 없으니");
@@ -117,15 +117,15 @@ class MustacheEmailWriterTest {
         var price = new Amount(600_000);
         for (var offer :
                 List.of(
-                        new OfferMail.AllocationOffered(
+                        new OfferEmail.AllocationOffered(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 2, price, 6, null)),
+                                List.of(new OfferEmail.Share(WINE, null, 2, price, 6, null)),
                                 null,
                                 Instant.EPOCH,
                                 null),
-                        new OfferMail.AllocationReminder(
+                        new OfferEmail.AllocationReminder(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 2, price, 6, null)),
+                                List.of(new OfferEmail.Share(WINE, null, 2, price, 6, null)),
                                 null,
                                 Instant.EPOCH))) {
             var english = WRITER.write(claimed(offer, JANE));
@@ -147,9 +147,9 @@ class MustacheEmailWriterTest {
             Language language, String onRequest, String minimum) {
         var shares =
                 List.of(
-                        new OfferMail.Share(
+                        new OfferEmail.Share(
                                 WINE, LocalizedText.of("Barolo"), 2, new Amount(600_000), 6, null),
-                        new OfferMail.Share(
+                        new OfferEmail.Share(
                                 WINE,
                                 LocalizedText.of("Chablis"),
                                 0,
@@ -158,8 +158,8 @@ class MustacheEmailWriterTest {
                                 null));
         for (var offer :
                 List.of(
-                        new OfferMail.AllocationOffered("Spring", shares, 4, Instant.EPOCH, null),
-                        new OfferMail.AllocationReminder("Spring", shares, 4, Instant.EPOCH))) {
+                        new OfferEmail.AllocationOffered("Spring", shares, 4, Instant.EPOCH, null),
+                        new OfferEmail.AllocationReminder("Spring", shares, 4, Instant.EPOCH))) {
             var email = WRITER.write(claimed(offer, recipient(language)));
 
             assertThat(email.subject()).endsWith(": Spring");
@@ -177,11 +177,11 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void operators_read_a_mail_without_its_secrets() {
+    void operators_read_an_email_without_its_secrets() {
         var reset = "{\"token\":\"a-token\"}";
-        var unsent = WRITER.write(claimed(new AccountMail.PasswordReset("a-token"), JANE));
+        var unsent = WRITER.write(claimed(new AccountEmail.PasswordReset("a-token"), JANE));
 
-        var text = WRITER.read(MailKind.PASSWORD_RESET, reset, "Jane", Language.ENGLISH);
+        var text = WRITER.read(EmailKind.PASSWORD_RESET, reset, "Jane", Language.ENGLISH);
 
         assertThat(text).isEqualTo(unsent.text().replace("a-token", "…"));
     }
@@ -360,9 +360,9 @@ class MustacheEmailWriterTest {
 
     @Test
     void customers_on_a_waitlist_hear_of_their_position_and_of_its_end() {
-        var wine = new OfferMail.WaitStarted("Noon <Sale>", 12, "/sales/1", false, null);
-        var coupon = new OfferMail.WaitStarted("Spring", 3, "/coupons", true, null);
-        var closed = new OfferMail.WaitlistClosed("Noon", false, null);
+        var wine = new OfferEmail.WaitStarted("Noon <Sale>", 12, "/sales/1", false, null);
+        var coupon = new OfferEmail.WaitStarted("Spring", 3, "/coupons", true, null);
+        var closed = new OfferEmail.WaitlistClosed("Noon", false, null);
 
         assertThat(WRITER.write(claimed(wine, JANE)).text())
                 .contains(
@@ -399,41 +399,41 @@ class MustacheEmailWriterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})
-    void mails_of_an_allocation_name_it_and_an_offer_has_price_and_link(Language language) {
+    void emails_of_an_allocation_name_it_and_an_offer_has_price_and_link(Language language) {
         var price = new Amount(29_000);
         var end = Instant.parse("2099-12-04T09:00:00Z");
         var offers =
                 List.of(
-                        new OfferMail.AllocationOffered(
+                        new OfferEmail.AllocationOffered(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 3, price, null, null)),
+                                List.of(new OfferEmail.Share(WINE, null, 3, price, null, null)),
                                 null,
                                 end,
                                 null),
-                        new OfferMail.AllocationOffered(
+                        new OfferEmail.AllocationOffered(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 0, price, null, null)),
+                                List.of(new OfferEmail.Share(WINE, null, 0, price, null, null)),
                                 null,
                                 end,
                                 null),
-                        new OfferMail.AllocationReminder(
+                        new OfferEmail.AllocationReminder(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, null, 3, price, null, null)),
+                                List.of(new OfferEmail.Share(WINE, null, 3, price, null, null)),
                                 null,
                                 end));
         var refusals =
                 List.of(
-                        new OfferMail.AllocationWithdrawn("Spring", null),
-                        new OfferMail.BallotLost("Spring", "/sales/1", Instant.EPOCH, false, null),
-                        new OfferMail.AllocationRequestNotGranted("Spring", null));
+                        new OfferEmail.AllocationWithdrawn("Spring", null),
+                        new OfferEmail.BallotLost("Spring", "/sales/1", Instant.EPOCH, false, null),
+                        new OfferEmail.AllocationRequestNotGranted("Spring", null));
 
-        for (MailContent offer : offers) {
+        for (EmailContent offer : offers) {
             var email = WRITER.write(claimed(offer, recipient(language)));
             assertThat(List.of(email.text(), email.html()))
                     .allSatisfy(it ->
                             assertThat(it).contains("Spring", "29,000", "2099", "/allocations"));
         }
-        for (MailContent refusal : refusals) {
+        for (EmailContent refusal : refusals) {
             assertThat(WRITER.write(claimed(refusal, recipient(language))).html())
                     .contains("Spring");
         }
@@ -444,12 +444,12 @@ class MustacheEmailWriterTest {
         var until = Instant.parse("2099-03-01T03:00:00Z");
 
         var texts =
-                Stream.<MailContent>of(
-                                new OfferMail.BallotEntryExcluded(
+                Stream.<EmailContent>of(
+                                new OfferEmail.BallotEntryExcluded(
                                         "Spring", "/sales/1", "Same card", until),
-                                new OfferMail.BallotWinReduced(
+                                new OfferEmail.BallotWinReduced(
                                         "Spring", "/sales/1", false, until, null),
-                                new OfferMail.BallotWinReduced(
+                                new OfferEmail.BallotWinReduced(
                                         "Spring", "/sales/1", true, until, null))
                         .map(it -> WRITER.write(claimed(it, recipient(Language.ENGLISH))).text())
                         .toList();
@@ -461,15 +461,15 @@ class MustacheEmailWriterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko", "fr"})
-    void the_mails_of_a_ballot_have_their_receipts_as_text_and_in_their_links(Language language) {
+    void the_emails_of_a_ballot_have_their_receipts_as_text_and_in_their_links(Language language) {
         var at = Instant.EPOCH;
         var item =
-                new OfferMail.EnteredItem(
+                new OfferEmail.EnteredItem(
                         LocalizedText.of("Almaviva"), new Quantity(new Units(17), null));
         var entered =
-                new OfferMail.BallotEntered(
+                new OfferEmail.BallotEntered(
                         "Spring", "/sales/1", List.of(item), at, at, at, "a-1.b_2.c");
-        var listed = new OfferMail.BallotListed("Spring", "/sales/1", "c4c4", at, "d.e.f");
+        var listed = new OfferEmail.BallotListed("Spring", "/sales/1", "c4c4", at, "d.e.f");
 
         assertThat(WRITER.write(claimed(entered, recipient(language))).text())
                 .containsPattern("Almaviva.*17")
@@ -500,7 +500,7 @@ class MustacheEmailWriterTest {
         Set<String> texts = new HashSet<>(Set.of(without));
         for (var problem : PromoCodeProblem.values()) {
             var facts =
-                    new OrderMail.OrderCanceled(
+                    new OrderEmail.OrderCanceled(
                             ORDER, CancelReason.PROMO_CODE_REJECTED, problem, null, null);
             texts.add(write(facts, recipient(language)).text());
         }
@@ -510,7 +510,7 @@ class MustacheEmailWriterTest {
     @Test
     void a_refused_coupon_is_explained_in_both_languages() {
         var facts =
-                new OrderMail.OrderCanceled(
+                new OrderEmail.OrderCanceled(
                         ORDER, CancelReason.PROMO_CODE_REJECTED, PromoCodeProblem.EXPIRED, null, null);
 
         assertThat(write(facts, HANEUL).text())
@@ -521,7 +521,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_timed_out_order_names_its_deadline() {
-        var facts = new OrderMail.OrderTimedOut(ORDER, DUE);
+        var facts = new OrderEmail.OrderTimedOut(ORDER, DUE);
 
         assertThat(write(facts, HANEUL).text())
                 .contains("2026년 3월 5일 (목) 14:05 (대한민국 표준시)까지 결제가 이루어지지 않아");
@@ -534,7 +534,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void without_a_known_deadline_none_is_made_up() {
-        var facts = new OrderMail.OrderTimedOut(ORDER, null);
+        var facts = new OrderEmail.OrderTimedOut(ORDER, null);
 
         assertThat(write(facts, HANEUL).text())
                 .contains("\n결제 기한까지 결제가 이루어지지 않아 주문이 자동으로 취소되었습니다.\n");
@@ -575,7 +575,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_reminder_tells_the_time_in_its_subject_and_the_day_in_its_text() {
-        var facts = new OrderMail.PaymentReminder(ORDER, DUE);
+        var facts = new OrderEmail.PaymentReminder(ORDER, DUE);
 
         assertThat(write(facts, HANEUL).subject())
                 .isEqualTo("[Test Cellar] 14:05까지 결제해 주세요. 결제 기한이 곧 끝납니다.");
@@ -592,12 +592,12 @@ class MustacheEmailWriterTest {
     @Test
     void paid_refunded_and_shipped_orders_in_both_languages() {
         var paid =
-                new OrderMail.OrderPaid(
+                new OrderEmail.OrderPaid(
                         ORDER,
                         12,
                         new Amount(170_000),
                         DUE,
-                        new OrderMail.OrderPaid.Contract(
+                        new OrderEmail.OrderPaid.Contract(
                                 List.of(),
                                 new Amount(0),
                                 null,
@@ -609,9 +609,9 @@ class MustacheEmailWriterTest {
                                 null,
                                 7,
                                 null));
-        var refunded = SomeMails.refunded(170_000, null, null);
+        var refunded = SomeEmails.refunded(170_000, null, null);
         var shipped =
-                new FulfilmentMail.OrderShipped(
+                new FulfilmentEmail.OrderShipped(
                         ORDER,
                         "CJ <대한통운>",
                         false,
@@ -630,7 +630,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_refund_that_staff_paid_says_how_and_nothing_of_a_card() {
-        var settled = SomeMails.refunded(170_000, "Bank transfer", "We are sorry about the cork");
+        var settled = SomeEmails.refunded(170_000, "Bank transfer", "We are sorry about the cork");
 
         assertThat(write(settled, JANE).text())
                 .contains("Refund method: Bank transfer")
@@ -643,13 +643,13 @@ class MustacheEmailWriterTest {
     @Test
     void the_merchant_reads_of_a_dispute_with_its_deadline_and_of_a_failed_refund() {
         var amount = new Amount(170_000);
-        var disputed = new StaffMail.PaymentDisputed(ORDER, amount, "fraudulent", DUE);
-        var failed = new StaffMail.RefundFailed(ORDER, amount, "declined");
+        var disputed = new StaffEmail.PaymentDisputed(ORDER, amount, "fraudulent", DUE);
+        var failed = new StaffEmail.RefundFailed(ORDER, amount, "declined");
 
         assertThat(write(disputed, JANE).text())
                 .contains("₩170,000", "14:05", "/console/orders/" + ORDER);
         assertThat(write(disputed, HANEUL).html()).contains("170,000원", "14:05");
-        assertThat(write(new StaffMail.PaymentDisputed(ORDER, amount, "", null), JANE).text())
+        assertThat(write(new StaffEmail.PaymentDisputed(ORDER, amount, "", null), JANE).text())
                 .contains("Ask the payment provider");
         assertThat(write(failed, JANE).subject()).contains("A refund of ₩170,000 has failed");
         assertThat(write(failed, HANEUL).text()).contains("결제사의 사유: declined");
@@ -659,8 +659,8 @@ class MustacheEmailWriterTest {
     void staff_read_what_a_new_order_has_and_where_it_goes() {
         var store = LocalizedText.of("WineMall Seoul", "와인몰 서울");
         var collected =
-                new StaffMail.NewOrder(ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), store, false);
-        var sent = new StaffMail.NewOrder(ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), null, true);
+                new StaffEmail.NewOrder(ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), store, false);
+        var sent = new StaffEmail.NewOrder(ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), null, true);
 
         assertThat(write(collected, KOREAN_STAFF).html())
                 .contains("Château Margaux 2015 x 2", "방문 수령: 와인몰 서울");
@@ -673,7 +673,7 @@ class MustacheEmailWriterTest {
     @Test
     void the_contract_of_an_export_names_no_rate_and_warns_of_import_duties() {
         var contract =
-                new OrderMail.OrderPaid.Contract(
+                new OrderEmail.OrderPaid.Contract(
                         PAYMENT_REQUEST.lines(),
                         new Amount(0),
                         null,
@@ -684,8 +684,8 @@ class MustacheEmailWriterTest {
                         null,
                         null,
                         7,
-                        new OrderMail.OrderPaid.Vat(BigDecimal.ZERO, new Amount(0), true));
-        var paid = new OrderMail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
+                        new OrderEmail.OrderPaid.Vat(BigDecimal.ZERO, new Amount(0), true));
+        var paid = new OrderEmail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())
                 .contains("Export without VAT: ₩0", "may charge import duties")
@@ -693,11 +693,11 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void the_mail_about_a_payment_is_the_contract() {
+    void the_email_about_a_payment_is_the_contract() {
         var store = LocalizedText.of("WineMall Seoul", "와인몰 서울");
         var address = LocalizedText.of("1 Sejong-daero", "세종대로 1");
         var contract =
-                new OrderMail.OrderPaid.Contract(
+                new OrderEmail.OrderPaid.Contract(
                         PAYMENT_REQUEST.lines(),
                         new Amount(100_000),
                         null,
@@ -708,9 +708,9 @@ class MustacheEmailWriterTest {
                         null,
                         null,
                         7,
-                        new OrderMail.OrderPaid.Vat(
+                        new OrderEmail.OrderPaid.Vat(
                                 new BigDecimal("5.50"), new Amount(149_204), null));
-        var paid = new OrderMail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
+        var paid = new OrderEmail.OrderPaid(ORDER, 14, PAYMENT_REQUEST.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())
                 .contains(
@@ -756,7 +756,7 @@ class MustacheEmailWriterTest {
                         null,
                         null);
         var contract =
-                new OrderMail.OrderPaid.Contract(
+                new OrderEmail.OrderPaid.Contract(
                         PAYMENT_REQUEST.lines(),
                         PAYMENT_REQUEST.discount(),
                         new Amount(3_000),
@@ -768,7 +768,7 @@ class MustacheEmailWriterTest {
                         null,
                         7,
                         null);
-        var paid = new OrderMail.OrderPaid(ORDER, 14, total, DUE, contract);
+        var paid = new OrderEmail.OrderPaid(ORDER, 14, total, DUE, contract);
 
         assertThat(write(request, JANE).text())
                 .contains("-₩100,000\nDelivery: ₩3,000\nOrder total: ₩2,865,000");
@@ -785,9 +785,9 @@ class MustacheEmailWriterTest {
     @Test
     void a_corrected_and_a_withdrawn_shipment_say_so() {
         var corrected =
-                new FulfilmentMail.OrderShipped(
+                new FulfilmentEmail.OrderShipped(
                         ORDER, "CJ", true, List.of(new Parcel("1234-5679", null)), List.of());
-        var withdrawn = new FulfilmentMail.ShipmentWithdrawn(ORDER);
+        var withdrawn = new FulfilmentEmail.ShipmentWithdrawn(ORDER);
 
         assertThat(write(corrected, JANE).subject())
                 .isEqualTo("[Test Cellar] Updated tracking details for your order");
@@ -800,15 +800,15 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void a_mail_about_pick_up_has_code_store_and_deadline() {
+    void an_email_about_pick_up_has_code_store_and_deadline() {
         var name = LocalizedText.of("WineMall Seoul", "와인몰 서울");
         var address = LocalizedText.of("1 Sejong-daero", "세종대로 1");
         var hours = LocalizedText.of("daily 10:00-20:00", "매일 10시-20시");
         var ready =
-                new FulfilmentMail.OrderReady(
+                new FulfilmentEmail.OrderReady(
                         ORDER, "012345", name, address, hours, DUE, false, false);
         var reminder =
-                new FulfilmentMail.OrderReady(
+                new FulfilmentEmail.OrderReady(
                         ORDER, "012345", name, address, hours, DUE, true, false);
 
         for (var facts : List.of(ready, reminder)) {
@@ -820,14 +820,14 @@ class MustacheEmailWriterTest {
                     .contains("수령 코드: 012345\n매장: 와인몰 서울\n")
                     .contains("수령 기한: 2026년 3월 5일 (목) 14:05");
         }
-        assertThat(write(new FulfilmentMail.OrderCollected(ORDER, DUE), JANE).text())
+        assertThat(write(new FulfilmentEmail.OrderCollected(ORDER, DUE), JANE).text())
                 .contains("Picked up: Thursday, 5 March 2026, 14:05")
                 .contains("If this was not you, please contact us straight away.");
     }
 
     @Test
     void an_order_that_was_not_collected_names_the_date() {
-        var facts = new OrderMail.OrderCanceled(ORDER, CancelReason.OVERDUE, null, DUE, null);
+        var facts = new OrderEmail.OrderCanceled(ORDER, CancelReason.OVERDUE, null, DUE, null);
 
         assertThat(write(facts, JANE).text())
                 .contains("It was not picked up by Thursday, 5 March 2026, 14:05")
@@ -836,8 +836,8 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void a_mail_to_a_new_vip_in_both_languages() {
-        var facts = new AccountMail.BecameVip(ORDER);
+    void an_email_to_a_new_vip_in_both_languages() {
+        var facts = new AccountEmail.BecameVip(ORDER);
 
         assertThat(write(facts, HANEUL).subject())
                 .isEqualTo("[Test Cellar] VIP 회원이 되셨습니다. 축하드립니다.");
@@ -848,9 +848,9 @@ class MustacheEmailWriterTest {
 
     @Test
     void links_for_accounts_lead_to_the_shops_pages_in_both_languages() {
-        var confirmation = new AccountMail.EmailConfirmation("one-time_token");
-        var reset = new AccountMail.PasswordReset("one-time_token");
-        var invitation = new AccountMail.StaffInvitation("one-time_token");
+        var confirmation = new AccountEmail.EmailConfirmation("one-time_token");
+        var reset = new AccountEmail.PasswordReset("one-time_token");
+        var invitation = new AccountEmail.StaffInvitation("one-time_token");
 
         for (var staff : List.of(KOREAN_STAFF, ENGLISH_STAFF)) {
             assertThat(WRITER.write(claimed(invitation, staff)).text())
@@ -865,14 +865,14 @@ class MustacheEmailWriterTest {
             assertThat(
                             WRITER.write(
                                             claimed(
-                                                    new AccountMail.LoginLink("one-time_token"),
+                                                    new AccountEmail.LoginLink("one-time_token"),
                                                     staff))
                                     .text())
                     .contains("https://shop.winemall.test/login-link?token=one-time_token\n");
             assertThat(
                             WRITER.write(
                                             claimed(
-                                                    AccountMail.EmailChange.to(
+                                                    AccountEmail.EmailChange.to(
                                                             "haneul.kim@evil.example"),
                                                     staff))
                                     .text())
@@ -884,12 +884,12 @@ class MustacheEmailWriterTest {
     @Test
     void a_restock_notice_has_links_to_the_wine_and_to_unsubscribe() {
         var wine = new ProductId(ORDER.value());
-        var facts = new NoticeMail.Restock(wine, LocalizedText.of("Château Margaux 2015"), 1_200);
+        var facts = new NoticeEmail.Restock(wine, LocalizedText.of("Château Margaux 2015"), 1_200);
 
         var korean = write(facts, HANEUL);
         var english = write(facts, JANE);
 
-        var link = TestLinks.of(SETTINGS).to(SomeMails.CUSTOMER, wine).toString();
+        var link = TestLinks.of(SETTINGS).to(SomeEmails.CUSTOMER, wine).toString();
         assertThat(english.unsubscribe()).hasToString(link);
         assertThat(english.subject())
                 .isEqualTo("[Test Cellar] Back in stock: Château Margaux 2015");
@@ -909,7 +909,7 @@ class MustacheEmailWriterTest {
     @Test
     void a_stock_manager_gets_the_failed_request_with_attempts_and_reason() {
         var facts =
-                new StaffMail.ReplenishmentFailed(
+                new StaffEmail.ReplenishmentFailed(
                         new ProductId(ORDER.value()),
                         new ReplenishmentId(ORDER.value()),
                         LocalizedText.of("Barolo"),
@@ -940,8 +940,8 @@ class MustacheEmailWriterTest {
     @Test
     void an_ad_manager_gets_the_wine_and_the_time() {
         var wine = new ProductId(ORDER.value());
-        var suspension = new StaffMail.AdSuspension(wine, LocalizedText.of("Barolo"), DUE);
-        var resumption = new StaffMail.AdResumption(wine, LocalizedText.of("Barolo"), DUE);
+        var suspension = new StaffEmail.AdSuspension(wine, LocalizedText.of("Barolo"), DUE);
+        var resumption = new StaffEmail.AdResumption(wine, LocalizedText.of("Barolo"), DUE);
 
         assertThat(write(suspension, KOREAN_STAFF).subject())
                 .isEqualTo("[Test Cellar] 광고 중단 요청: Barolo");
@@ -963,7 +963,7 @@ class MustacheEmailWriterTest {
     @Test
     void a_coupon_from_the_waitlist_in_both_languages() {
         var facts =
-                new OfferMail.CouponArrived("봄 <와인>", new PromoCode("01AB-34CD-56EF-78GH"), DUE);
+                new OfferEmail.CouponArrived("봄 <와인>", new PromoCode("01AB-34CD-56EF-78GH"), DUE);
 
         var korean = WRITER.write(claimed(facts, HANEUL));
         var english = WRITER.write(claimed(facts, JANE));
@@ -985,7 +985,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_release_that_is_cancelled_has_the_merchants_words() {
-        var facts = new OfferMail.SaleCancelled("Noon", "The <pallet> fell.", null, false);
+        var facts = new OfferEmail.SaleCancelled("Noon", "The <pallet> fell.", null, false);
 
         var english = WRITER.write(claimed(facts, JANE));
 
@@ -996,7 +996,7 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void mails_about_orders_have_no_unsubscribe_link() {
+    void emails_about_orders_have_no_unsubscribe_link() {
         assertThat(write(PAYMENT_REQUEST, JANE).unsubscribe()).isNull();
     }
 
@@ -1039,39 +1039,39 @@ class MustacheEmailWriterTest {
     void an_order_has_the_number_that_its_page_shows() {
         var order = new OrderId(UUID.fromString("018f0000-0000-7000-8000-00007f50d1a6"));
 
-        var email = WRITER.write(claimed(new AccountMail.BecameVip(order), JANE));
+        var email = WRITER.write(claimed(new AccountEmail.BecameVip(order), JANE));
 
         assertThat(email.text()).contains("Order number: 7F50 D1A6\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ko"})
-    void each_mail_names_its_wine_in_the_readers_language(Language language) {
+    void each_email_names_its_wine_in_the_readers_language(Language language) {
         var title = LocalizedText.of("Gaja Barbaresco 2019", "가야 바르바레스코 2019");
         var price = new Amount(420_000);
         var lines = List.of(new Line(title, price, 2, null));
         var contents =
                 List.of(
-                        new FulfilmentMail.OrderShipped(
+                        new FulfilmentEmail.OrderShipped(
                                 ORDER, "CJ", false, List.of(new Parcel("1", null)), lines),
-                        new OrderMail.OrderRefunded(
+                        new OrderEmail.OrderRefunded(
                                 ORDER, price, null, null, lines, List.of(), null, null, null,
                                 List.of()),
-                        new OrderMail.OrderRefunded(
+                        new OrderEmail.OrderRefunded(
                                 ORDER, price, null, null, List.of(), lines, null, null, null,
                                 List.of()),
-                        new StaffMail.NewOrder(ORDER, price, lines, null, true),
+                        new StaffEmail.NewOrder(ORDER, price, lines, null, true),
                         new OutOfStock(ORDER, List.of(new Shortage(WINE, title, 3, 1))),
-                        new NoticeMail.Restock(WINE, title, 3),
-                        new StaffMail.AdSuspension(WINE, title, Instant.EPOCH),
-                        new OfferMail.AllocationOffered(
+                        new NoticeEmail.Restock(WINE, title, 3),
+                        new StaffEmail.AdSuspension(WINE, title, Instant.EPOCH),
+                        new OfferEmail.AllocationOffered(
                                 "Spring",
-                                List.of(new OfferMail.Share(WINE, title, 3, price, null, null)),
+                                List.of(new OfferEmail.Share(WINE, title, 3, price, null, null)),
                                 null,
                                 Instant.EPOCH,
                                 null),
-                        new OfferMail.WaitStarted(title.en(), 7, "/orders/" + ORDER, false, title),
-                        new OfferMail.SaleCancelled("Spring", "Corked.", title, false));
+                        new OfferEmail.WaitStarted(title.en(), 7, "/orders/" + ORDER, false, title),
+                        new OfferEmail.SaleCancelled("Spring", "Corked.", title, false));
         boolean isKorean = language.equals(Language.KOREAN);
 
         for (var content : contents) {
@@ -1086,8 +1086,8 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void a_mail_about_a_sale_also_has_the_merchants_name_for_it() {
-        var offer = new OfferMail.AllocationWithdrawn("Spring", LocalizedText.of("Gaja", "가야"));
+    void an_email_about_a_sale_also_has_the_merchants_name_for_it() {
+        var offer = new OfferEmail.AllocationWithdrawn("Spring", LocalizedText.of("Gaja", "가야"));
 
         var email = WRITER.write(claimed(offer, JANE));
 
@@ -1098,7 +1098,7 @@ class MustacheEmailWriterTest {
     @Test
     void a_refund_says_why_it_is_less_than_the_wines_cost() {
         var refunded =
-                new OrderMail.OrderRefunded(
+                new OrderEmail.OrderRefunded(
                         ORDER,
                         new Amount(44_000),
                         null,
@@ -1122,8 +1122,8 @@ class MustacheEmailWriterTest {
     void the_shop_pays_the_way_back_only_for_its_own_fault() {
         var line = PAYMENT_REQUEST.lines().getFirst();
         var leaking =
-                new FulfilmentMail.WithdrawalConfirmed(ORDER, line, DUE, WithdrawalReason.DAMAGED);
-        var unwanted = new FulfilmentMail.WithdrawalConfirmed(ORDER, line, DUE, null);
+                new FulfilmentEmail.WithdrawalConfirmed(ORDER, line, DUE, WithdrawalReason.DAMAGED);
+        var unwanted = new FulfilmentEmail.WithdrawalConfirmed(ORDER, line, DUE, null);
 
         assertThat(write(leaking, JANE).text())
                 .contains("Reason: The wine arrived broken or leaking.", "at our expense")
@@ -1138,7 +1138,7 @@ class MustacheEmailWriterTest {
     void a_refund_names_its_part_for_the_delivery_and_what_was_bought() {
         var delivery = new Amount(3_000);
         var refunded =
-                new OrderMail.OrderRefunded(
+                new OrderEmail.OrderRefunded(
                         ORDER,
                         delivery,
                         null,
@@ -1158,7 +1158,7 @@ class MustacheEmailWriterTest {
     @Test
     void a_replacement_is_not_announced_as_a_payment() {
         var contract =
-                new OrderMail.OrderPaid.Contract(
+                new OrderEmail.OrderPaid.Contract(
                         PAYMENT_REQUEST.lines(),
                         PAYMENT_REQUEST.subtotal(),
                         null,
@@ -1170,7 +1170,7 @@ class MustacheEmailWriterTest {
                         ORDER,
                         7,
                         null);
-        var paid = new OrderMail.OrderPaid(ORDER, 15, new Amount(0), DUE, contract);
+        var paid = new OrderEmail.OrderPaid(ORDER, 15, new Amount(0), DUE, contract);
 
         assertThat(write(paid, JANE).subject()).endsWith("We are preparing your replacement");
         assertThat(write(paid, JANE).text())
@@ -1187,7 +1187,7 @@ class MustacheEmailWriterTest {
     void more_time_to_collect_is_told_with_the_same_code() {
         var store = LocalizedText.of("Seoul", "서울");
         var extended =
-                new FulfilmentMail.OrderReady(
+                new FulfilmentEmail.OrderReady(
                         ORDER, "012345", store, store, store, DUE, false, true);
 
         assertThat(write(extended, JANE).subject()).endsWith("more time to pick up your wine");
@@ -1213,7 +1213,7 @@ class MustacheEmailWriterTest {
         var translated = WRITER.write(claimed(canceled(CancelReason.CUSTOMER_REQUEST), reader));
         var withoutSentence = WRITER.write(claimed(canceled(CancelReason.OPERATOR), reader));
         var withoutTemplate =
-                WRITER.write(claimed(new OfferMail.AllocationRequestNotGranted("Spring", wine), reader));
+                WRITER.write(claimed(new OfferEmail.AllocationRequestNotGranted("Spring", wine), reader));
 
         assertThat(translated.subject()).isEqualTo("[Test Cellar] Via mendo estas nuligita");
         assertThat(translated.text()).startsWith("Vi petis tion.\n\n-- \nTest Cellar, represented");
@@ -1229,14 +1229,14 @@ class MustacheEmailWriterTest {
         var email =
                 WRITER.write(
                         claimed(
-                                new OfferMail.SaleCancelled("Red &\nWhite", message, null, false),
+                                new OfferEmail.SaleCancelled("Red &\nWhite", message, null, false),
                                 JANE));
 
         assertThat(email.subject()).endsWith("Sale cancelled: Red & White");
         assertThat(email.text()).contains(".\n\n" + message + "\n\nAny waitlist place");
     }
 
-    private Email write(MailContent facts, Recipient recipient) {
+    private RenderedEmail write(EmailContent facts, Recipient recipient) {
         var email = WRITER.write(claimed(facts, recipient));
         assertThat(email.kind()).isEqualTo(facts.kind());
         assertThat(email.text()).containsAnyOf(ORDER.toString(), ORDER.number());
@@ -1253,7 +1253,7 @@ class MustacheEmailWriterTest {
                 : new Recipient(JANE.address(), JANE.name(), language);
     }
 
-    private static MailContent outOfStock() {
+    private static EmailContent outOfStock() {
         return new OutOfStock(
                 ORDER,
                 List.of(

@@ -1,8 +1,8 @@
 package com.winemall.notification.template;
 
-import static com.winemall.notification.mail.SomeMails.DUE;
-import static com.winemall.notification.mail.SomeMails.ORDER;
-import static com.winemall.notification.mail.SomeMails.claimed;
+import static com.winemall.notification.email.SomeEmails.DUE;
+import static com.winemall.notification.email.SomeEmails.ORDER;
+import static com.winemall.notification.email.SomeEmails.claimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.zxing.BinaryBitmap;
@@ -16,10 +16,10 @@ import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.TransferReference;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.mail.TestSettings;
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.email.TestSettings;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.sending.Recipient;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.Languages;
@@ -66,7 +66,7 @@ class PaymentQrCodeTest {
     @Test
     void the_instructions_show_the_reference_and_the_code_in_each_language() throws Exception {
         var instructions =
-                new OrderMail.PaymentInstructions(
+                new OrderEmail.PaymentInstructions(
                         ORDER, true, TOTAL, DUE, null, null, null, null, List.of());
 
         for (var language : Languages.all()) {
@@ -101,7 +101,7 @@ class PaymentQrCodeTest {
             throws Exception {
         var account = new TransferAccount("Die Bank", "DE89 3704 0044 0532 0130 00", "Keller");
         var moved =
-                new OrderMail.PaymentRequestRevised(
+                new OrderEmail.PaymentRequestRevised(
                         ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, account);
 
         assertThat(scan(write(moved, Language.ENGLISH)))
@@ -109,16 +109,16 @@ class PaymentQrCodeTest {
     }
 
     @Test
-    void a_mail_that_asks_for_no_amount_by_transfer_has_no_code() {
-        var mails =
+    void an_email_that_asks_for_no_amount_by_transfer_has_no_code() {
+        var emails =
                 List.of(
-                        new OrderMail.OfflinePaymentReminder(ORDER, false, DUE, "012345", null),
-                        new OrderMail.PaymentRequestRevised(
+                        new OrderEmail.OfflinePaymentReminder(ORDER, false, DUE, "012345", null),
+                        new OrderEmail.PaymentRequestRevised(
                                 ORDER, PaymentMethod.AT_PICKUP, TOTAL, DUE, "012345", null),
-                        new OrderMail.PaymentRequestRevised(
+                        new OrderEmail.PaymentRequestRevised(
                                 ORDER, PaymentMethod.TRANSFER, null, null, null, null));
 
-        for (var content : mails) {
+        for (var content : emails) {
             var email = write(content, Language.ENGLISH);
 
             assertThat(email.attachments()).isEmpty();
@@ -126,16 +126,16 @@ class PaymentQrCodeTest {
         }
     }
 
-    private static MailContent reminder(Amount amount) {
-        return new OrderMail.OfflinePaymentReminder(ORDER, true, DUE, null, amount);
+    private static EmailContent reminder(Amount amount) {
+        return new OrderEmail.OfflinePaymentReminder(ORDER, true, DUE, null, amount);
     }
 
-    private static Email write(MailContent content, Language language) {
+    private static RenderedEmail write(EmailContent content, Language language) {
         return WRITER.write(claimed(content, new Recipient("ada@b.example", "Ada", language)));
     }
 
-    /// Returns the lines of the code that the mail shows.
-    private static List<String> scan(Email email) throws IOException, ReaderException {
+    /// Returns the lines of the code that the email shows.
+    private static List<String> scan(RenderedEmail email) throws IOException, ReaderException {
         assertThat(email.attachments()).hasSize(1);
         var file = email.attachments().getFirst();
         assertThat(email.html()).contains("<img src=\"cid:" + file.contentId() + "\"");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TemplateOutputTest {
 
     @Test
-    void mails_that_differ_only_in_their_values_have_one_shape_and_their_own_texts() {
+    void emails_that_differ_only_in_their_values_have_one_shape_and_their_own_texts() {
         var first = written("Ann", "Merle");
         var second = written("Bo", "Moët & Chandon");
 

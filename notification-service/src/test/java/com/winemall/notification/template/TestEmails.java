@@ -1,6 +1,6 @@
 package com.winemall.notification.template;
 
-import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.sending.EmailWriter;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package com.winemall.notification.template;
 
-import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.TestSettings;
 import com.winemall.settings.ShopUrl;
 import java.util.Map;
 import org.springframework.mock.env.MockEnvironment;
@@ -11,7 +11,7 @@ public final class TestLinks {
 
     private TestLinks() {}
 
-    public static UnsubscribeLinkService of(MailSettings settings) {
+    public static UnsubscribeLinkService of(EmailSettings settings) {
         return new UnsubscribeLinkService(settings, TestSettings.SHOP, new MockEnvironment());
     }
 

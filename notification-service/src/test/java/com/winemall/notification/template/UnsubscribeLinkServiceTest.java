@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
-import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.TestSettings;
 import com.winemall.settings.InvalidSettingException;
 import com.winemall.starter.secret.Secret;
 import java.io.IOException;
@@ -27,7 +27,7 @@ class UnsubscribeLinkServiceTest {
 
     private static final String BASE =
             "https://shop.winemall.test/api/restock-subscriptions/unsubscribe?token=";
-    private static final MailSettings SETTINGS = TestSettings.with(Map.of());
+    private static final EmailSettings SETTINGS = TestSettings.with(Map.of());
 
     private final CustomerId customer = new CustomerId(UUID.randomUUID());
     private final ProductId product = new ProductId(UUID.randomUUID());
@@ -110,7 +110,7 @@ class UnsubscribeLinkServiceTest {
                         new UnsubscribeLinkService(
                                 settings, TestSettings.SHOP, new MockEnvironment()))
                 .isInstanceOf(InvalidSettingException.class)
-                .hasMessageStartingWith("winemall.mail.unsubscribe.secret");
+                .hasMessageStartingWith("winemall.email.unsubscribe.secret");
     }
 
     @Test
@@ -135,8 +135,8 @@ class UnsubscribeLinkServiceTest {
         return signer.to(customer, product).toString().substring(BASE.length());
     }
 
-    private static MailSettings withSecret(String secret) {
-        return new MailSettings(
+    private static EmailSettings withSecret(String secret) {
+        return new EmailSettings(
                 SETTINGS.from(),
                 SETTINGS.staffLanguage(),
                 SETTINGS.pickupReminderLead(),
@@ -144,7 +144,7 @@ class UnsubscribeLinkServiceTest {
                 SETTINGS.beyondShareMax(),
                 SETTINGS.lease(),
                 SETTINGS.sendTimeout(),
-                new MailSettings.Unsubscribe(secret == null ? null : new Secret(secret)));
+                new EmailSettings.Unsubscribe(secret == null ? null : new Secret(secret)));
     }
 
     private static String secretOfTheLocalMall() throws IOException {
@@ -152,6 +152,6 @@ class UnsubscribeLinkServiceTest {
                 new YamlPropertySourceLoader()
                         .load("local", new ClassPathResource("application-local.yaml"))
                         .getFirst();
-        return Objects.toString(settings.getProperty("winemall.mail.unsubscribe.secret"));
+        return Objects.toString(settings.getProperty("winemall.email.unsubscribe.secret"));
     }
 }

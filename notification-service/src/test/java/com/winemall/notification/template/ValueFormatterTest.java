@@ -7,8 +7,8 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.Language;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.TimeOfDay;
-import com.winemall.notification.mail.MailStatus;
-import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.email.EmailStatus;
+import com.winemall.notification.email.TestSettings;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
@@ -80,8 +80,8 @@ class ValueFormatterTest {
 
     @Test
     void a_constant_without_a_sentence_is_not_shown_to_customers() {
-        assertThatThrownBy(() -> english.format(MailStatus.SENT))
+        assertThatThrownBy(() -> english.format(EmailStatus.SENT))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("no sentence for MailStatus.SENT");
+                .hasMessage("no sentence for EmailStatus.SENT");
     }
 }

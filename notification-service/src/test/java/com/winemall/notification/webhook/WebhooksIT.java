@@ -10,7 +10,7 @@ import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.notification.mail.MailDatabase;
+import com.winemall.notification.email.EmailDatabase;
 import com.winemall.notification.staff.AdministratorNoticeJob;
 import com.winemall.notification.webhook.Attempt.Result;
 import com.winemall.notification.webhook.WebhookDelivery.Status;
@@ -45,7 +45,7 @@ class WebhooksIT {
     private static final String NEW_KEY = "a-new-key-that-is-long-enough-for-a-test";
     private static final List<String> LOOPBACK = List.of("127.0.0.0/8");
 
-    private final MailDatabase database = MailDatabase.empty();
+    private final EmailDatabase database = EmailDatabase.empty();
     private final TestClock clock = new TestClock(Instant.parse("2026-03-05T05:00:00Z"));
     private final Receiver receiver = new Receiver();
     private final Secret secret = WebhookSigner.newSecret();
@@ -60,7 +60,7 @@ class WebhooksIT {
                     deliveries,
                     client,
                     new AdministratorNoticeJob(
-                            null, database.mails, database.transaction, database.jdbc),
+                            null, database.emails, database.transaction, database.jdbc),
                     database.transaction,
                     clock);
     private final SnapshotJob snapshots =

@@ -25,7 +25,7 @@ sealed interface Fact {
             boolean usesCoupon)
             implements Fact {
 
-        static final Set<String> MAILS_OF_AN_END =
+        static final Set<String> EMAILS_OF_AN_END =
                 Set.of("OUT_OF_STOCK", "ORDER_TIMED_OUT", "ORDER_CANCELED", "REPLACEMENT_CANCELED");
 
         boolean isEnded() {
@@ -42,9 +42,9 @@ sealed interface Fact {
         }
 
         /// The email kinds of which the customer must have at least one.
-        Set<String> expectedMails() {
+        Set<String> expectedEmails() {
             if (isEnded()) {
-                return MAILS_OF_AN_END;
+                return EMAILS_OF_AN_END;
             }
             if (isPaid()) {
                 return Set.of("ORDER_PAID", "ORDER_SHIPPED", "ORDER_REFUNDED");

@@ -15,7 +15,7 @@ enum FactSource {
     BALANCES(ShopService.ORDERS, "balances", Balance.class),
     HOLDS(ShopService.PRODUCTS, "live-holds", LiveHold.class),
     COUPONS(ShopService.COUPONS, "live-redemptions", LiveRedemption.class),
-    MAILS(ShopService.NOTIFICATIONS, "told-customers", ToldCustomer.class);
+    EMAILS(ShopService.NOTIFICATIONS, "told-customers", ToldCustomer.class);
 
     private final ShopService service;
     private final String list;

@@ -33,8 +33,8 @@ record Facts(UUID orderId, Map<FactSource, Fact> others, @Nullable SagaFact saga
         return (LiveRedemption) others.get(FactSource.COUPONS);
     }
 
-    @Nullable ToldCustomer mails() {
-        return (ToldCustomer) others.get(FactSource.MAILS);
+    @Nullable ToldCustomer emails() {
+        return (ToldCustomer) others.get(FactSource.EMAILS);
     }
 
     boolean isPaid() {

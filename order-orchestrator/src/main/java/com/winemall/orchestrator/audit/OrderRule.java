@@ -55,13 +55,13 @@ record OrderRule(
                             Set.of(FactSource.ORDERS, FactSource.COUPONS),
                             (facts, _) -> paidWithoutCoupon(facts)),
                     new OrderRule(
-                            AuditRule.OUTCOME_HAS_MAIL,
-                            Set.of(FactSource.ORDERS, FactSource.MAILS),
-                            OrderRule::customerWithoutMail),
+                            AuditRule.OUTCOME_HAS_EMAIL,
+                            Set.of(FactSource.ORDERS, FactSource.EMAILS),
+                            OrderRule::customerWithoutEmail),
                     new OrderRule(
-                            AuditRule.MAILED_ORDER_EXISTS,
-                            Set.of(FactSource.ORDERS, FactSource.MAILS),
-                            (facts, _) -> mailWithoutOrder(facts)),
+                            AuditRule.EMAILED_ORDER_EXISTS,
+                            Set.of(FactSource.ORDERS, FactSource.EMAILS),
+                            (facts, _) -> emailWithoutOrder(facts)),
                     new OrderRule(
                             AuditRule.BOOKINGS_MATCH_OWED,
                             Set.of(FactSource.BALANCES),
@@ -184,25 +184,25 @@ record OrderRule(
 
     /// notification-service checks that emails are sent. Orders unchanged for 30 days are skipped,
     /// because their emails are eventually deleted.
-    private static @Nullable String customerWithoutMail(Facts facts, Instant soon) {
+    private static @Nullable String customerWithoutEmail(Facts facts, Instant soon) {
         var order = facts.order();
         if (order == null
-                || order.expectedMails().isEmpty()
+                || order.expectedEmails().isEmpty()
                 || order.since().isBefore(soon.minus(Duration.ofDays(30)))) {
             return null;
         }
-        var mails = facts.mails();
-        return mails != null && !Collections.disjoint(mails.kinds(), order.expectedMails())
+        var emails = facts.emails();
+        return emails != null && !Collections.disjoint(emails.kinds(), order.expectedEmails())
                 ? null
                 : "%s is %s, but has no email".formatted(order.orderId(), order.status());
     }
 
     /// A lost order does not count once its customer has been told that it has ended.
-    private static @Nullable String mailWithoutOrder(Facts facts) {
-        var mails = facts.mails();
+    private static @Nullable String emailWithoutOrder(Facts facts) {
+        var emails = facts.emails();
         return facts.order() == null
-                        && mails != null
-                        && Collections.disjoint(mails.kinds(), OrderFact.MAILS_OF_AN_END)
+                        && emails != null
+                        && Collections.disjoint(emails.kinds(), OrderFact.EMAILS_OF_AN_END)
                 ? facts.orderId() + " does not exist, but has an email"
                 : null;
     }

@@ -33,18 +33,18 @@ record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<Stri
                     new FactList(ShopService.ORDERS, "former-customers"),
                     Set.of());
 
-    static final ReadModelRule MAILS =
+    static final ReadModelRule EMAILS =
             new ReadModelRule(
-                    AuditRule.PROGRESS_HAS_MAIL,
-                    new FactList(ShopService.ORDERS, "due-mails"),
-                    new FactList(ShopService.NOTIFICATIONS, "written-mails"),
+                    AuditRule.PROGRESS_HAS_EMAIL,
+                    new FactList(ShopService.ORDERS, "due-emails"),
+                    new FactList(ShopService.NOTIFICATIONS, "written-emails"),
                     Set.of());
 
     static final ReadModelRule OFFERS =
             new ReadModelRule(
                     AuditRule.SHARE_HAS_OFFER,
                     new FactList(ShopService.ORDERS, "due-offers"),
-                    new FactList(ShopService.NOTIFICATIONS, "written-mails"),
+                    new FactList(ShopService.NOTIFICATIONS, "written-emails"),
                     Set.of());
 
     static final ReadModelRule GRADES =
@@ -74,7 +74,7 @@ record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<Stri
                     USERS,
                     ADDRESSES,
                     FORMER_USERS,
-                    MAILS,
+                    EMAILS,
                     OFFERS,
                     GRADES,
                     SHIPMENTS,

@@ -5,7 +5,7 @@ import com.winemall.audit.Repair;
 import com.winemall.audit.RepairApi;
 import com.winemall.audit.RepairKind;
 import com.winemall.audit.Resync;
-import com.winemall.audit.order.MissingMailApi;
+import com.winemall.audit.order.MissingEmailApi;
 import com.winemall.audit.order.RepublishedEventApi;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -88,8 +88,8 @@ class ResyncRepair implements Repair {
 
     /// A paid order without any email also violates the order outcome rule.
     private static ReadModelRule ruleOf(Request request) {
-        return request.rule() == AuditRule.OUTCOME_HAS_MAIL
-                ? ReadModelRule.MAILS
+        return request.rule() == AuditRule.OUTCOME_HAS_EMAIL
+                ? ReadModelRule.EMAILS
                 : ReadModelRule.ALL.stream()
                         .filter(it -> it.id() == request.rule())
                         .findAny()
@@ -125,7 +125,7 @@ class ResyncRepair implements Repair {
 
     private static List<RepairStep> steps(Kind kind, Difference difference) {
         return switch (kind) {
-            case WRITE_MISSING_MAILS, CORRECT_GRADE, CORRECT_SHIPMENT ->
+            case WRITE_MISSING_EMAILS, CORRECT_GRADE, CORRECT_SHIPMENT ->
                     difference.missingKinds().stream()
                             .map(it -> new RepairStep(text(kind + "." + it), null))
                             .toList();
@@ -153,7 +153,7 @@ class ResyncRepair implements Repair {
             case CORRECT_SHIPMENT -> call(ShopService.PRODUCTS, "shipment", gap, request);
             case CORRECT_PACK_SIZE -> call(ShopService.ORDERS, "pack-size", gap, request);
             case SEND_OFFERS -> call(ShopService.ORDERS, "offers", gap, request);
-            case WRITE_MISSING_MAILS -> writeMails(gap, request.authorization());
+            case WRITE_MISSING_EMAILS -> writeEmails(gap, request.authorization());
         }
     }
 
@@ -162,12 +162,12 @@ class ResyncRepair implements Repair {
     }
 
     /// The timeline comes first, because the finding stays open until the emails are created.
-    private void writeMails(Resync.Gap gap, String authorization) {
+    private void writeEmails(Resync.Gap gap, String authorization) {
         var events =
                 clients.withToken(RepublishedEventApi.class, ShopService.ORDERS, authorization)
                         .events(gap.id());
         sagas.completeTimeline(new OrderId(gap.id()), events);
-        clients.withToken(MissingMailApi.class, ShopService.NOTIFICATIONS, authorization)
+        clients.withToken(MissingEmailApi.class, ShopService.NOTIFICATIONS, authorization)
                 .write(events.stream().filter(it -> gap.missing().contains(it.item())).toList());
     }
 
@@ -185,7 +185,7 @@ class ResyncRepair implements Repair {
         PUBLISH_USER(ReadModelRule.USERS),
         PUBLISH_DELETION(ReadModelRule.ADDRESSES, ReadModelRule.FORMER_USERS),
         DELETE_ACCOUNT_AGAIN,
-        WRITE_MISSING_MAILS(ReadModelRule.MAILS),
+        WRITE_MISSING_EMAILS(ReadModelRule.EMAILS),
         SEND_OFFERS(ReadModelRule.OFFERS),
         CORRECT_GRADE(ReadModelRule.GRADES),
         CORRECT_SHIPMENT(ReadModelRule.SHIPMENTS),

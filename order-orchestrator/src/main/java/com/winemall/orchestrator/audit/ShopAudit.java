@@ -177,7 +177,7 @@ class ShopAudit {
                 for (var rule : OrderRule.ALL) {
                     var grace = rule.id().grace();
                     var problem = rule.test().apply(facts, now.plus(grace));
-                    var wait = rule.id() == AuditRule.OUTCOME_HAS_MAIL ? grace.plus(lag) : grace;
+                    var wait = rule.id() == AuditRule.OUTCOME_HAS_EMAIL ? grace.plus(lag) : grace;
                     boolean isStrict = scope.isStrictAbout(rule.id()) && facts.isPaid();
                     if (problem != null
                             && (isStrict

@@ -3,7 +3,7 @@ package com.winemall.orchestrator.repair;
 import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.CouponRepairApi.LostRedemption;
 import com.winemall.audit.order.KnownOrder;
-import com.winemall.audit.order.MailTraceApi;
+import com.winemall.audit.order.EmailTraceApi;
 import com.winemall.audit.order.OrderRepairApi;
 import com.winemall.audit.order.OrderRepairApi.EndOrder;
 import com.winemall.audit.order.OrderRepairApi.KeepOrder;
@@ -38,7 +38,7 @@ record Participants(ServiceClientFactory clients, String authorization) {
         var stock = stock().trace(id.value());
         var coupon = coupons().trace(id.value());
         var customer =
-                Stream.of(stock, coupon, mails().trace(id.value()))
+                Stream.of(stock, coupon, emails().trace(id.value()))
                         .flatMap(it -> Stream.ofNullable(it.customerId()))
                         .findFirst();
         return new OrderTrace(customer.orElse(null), stock.lines(), coupon.promoCode());
@@ -101,7 +101,7 @@ record Participants(ServiceClientFactory clients, String authorization) {
         return clients.withToken(CouponRepairApi.class, ShopService.COUPONS, authorization);
     }
 
-    private MailTraceApi mails() {
-        return clients.withToken(MailTraceApi.class, ShopService.NOTIFICATIONS, authorization);
+    private EmailTraceApi emails() {
+        return clients.withToken(EmailTraceApi.class, ShopService.NOTIFICATIONS, authorization);
     }
 }

@@ -31,7 +31,7 @@ public class MessageRecoveryService {
     }
 
     /// Returns the saga's last outcome if it says that the order can be paid or is cancelled.
-    public Optional<OrderOutcome> outcomeWithMail(OrderId order) {
+    public Optional<OrderOutcome> outcomeWithEmail(OrderId order) {
         return queries.find(order)
                 .map(SagaQueryRepository.Entry::saga)
                 .filter(saga -> saga.state() != SagaState.ORDER_PAID)

@@ -52,7 +52,7 @@ class AuditApiIT {
     @Test
     void a_repair_without_a_plan_has_no_preview_and_is_not_run() {
         var repairs = client(RepairApi.class);
-        var finding = new RepairApi.NamedFinding(AuditRule.MAIL_IS_SENT_ONCE, UUID.randomUUID());
+        var finding = new RepairApi.NamedFinding(AuditRule.EMAIL_IS_SENT_ONCE, UUID.randomUUID());
 
         assertThat(repairs.preview(finding)).isEmpty();
         assertThatThrownBy(() -> repairs.run("END_ORDER", "0".repeat(16), finding))

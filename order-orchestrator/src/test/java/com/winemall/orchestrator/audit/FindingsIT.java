@@ -121,13 +121,13 @@ class FindingsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"OUTCOME_HAS_MAIL", "PROGRESS_HAS_MAIL"})
-    void a_missing_mail_is_a_finding_that_holds_no_order(AuditRule rule) {
+    @EnumSource(names = {"OUTCOME_HAS_EMAIL", "PROGRESS_HAS_EMAIL"})
+    void a_missing_email_is_a_finding_that_holds_no_order(AuditRule rule) {
         var order = UUID.randomUUID();
 
         findings.record(
                 everything(),
-                List.of(Check.of(rule, List.of(new Violation(order, "has no mail")))));
+                List.of(Check.of(rule, List.of(new Violation(order, "has no email")))));
 
         assertThat(findings.unresolved()).extracting(Finding::subject).contains(order);
         assertThat(findings.doubts(Set.of()).held()).doesNotContain(new OrderId(order));

@@ -5,7 +5,7 @@ import static com.winemall.audit.AuditRule.ENDED_ORDER_HAS_NO_COUPON;
 import static com.winemall.audit.AuditRule.ENDED_ORDER_HAS_NO_STOCK;
 import static com.winemall.audit.AuditRule.ORDER_MATCHES_HOLD;
 import static com.winemall.audit.AuditRule.ORDER_MATCHES_SAGA;
-import static com.winemall.audit.AuditRule.OUTCOME_HAS_MAIL;
+import static com.winemall.audit.AuditRule.OUTCOME_HAS_EMAIL;
 import static com.winemall.audit.AuditRule.PAID_ORDER_HAS_STOCK;
 import static com.winemall.audit.AuditRule.PAYABLE_ORDER_HAS_STOCK;
 import static com.winemall.orchestrator.OtherServices.rejected;
@@ -262,7 +262,7 @@ class ShopAuditIT {
     }
 
     @Test
-    void an_order_without_a_mail_to_its_customer() {
+    void an_order_without_an_email_to_its_customer() {
         var accepted = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         var paid = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var ended = ended();
@@ -273,20 +273,20 @@ class ShopAuditIT {
         services.knows(told(ended, "PAYMENT_REQUEST", "PAYMENT_REMINDER"));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(OUTCOME_HAS_MAIL).detail())
+        assertThat(check(OUTCOME_HAS_EMAIL).detail())
                 .contains(accepted.orderId() + " is NOTPAYED, but has no email")
                 .contains(paid.orderId() + " is PREPARING, but has no email")
                 .contains(ended.orderId() + " is STOCK_OUT, but has no email");
     }
 
     @Test
-    void a_scheduled_run_waits_for_mails_that_lag_behind_in_a_rush() {
+    void a_scheduled_run_waits_for_emails_that_lag_behind_in_a_rush() {
         var order = mall.bringTo(SagaState.ORDER_PAID, mall.anOrder());
         var id = order.orderId().value();
-        var copied = ReadModelRule.MAILS.id();
+        var copied = ReadModelRule.EMAILS.id();
         services.knows(orderIs(order, "PREPARING"));
         services.knows(
-                ReadModelRule.MAILS.source(),
+                ReadModelRule.EMAILS.source(),
                 new Items(id, Set.of("ORDER_PAID"), null, clock.instant()));
 
         clock.advance(Duration.ofMinutes(1));
@@ -294,15 +294,15 @@ class ShopAuditIT {
         clock.advance(Duration.ofSeconds(121));
         var late = scheduledRun();
 
-        assertThat(find(early, OUTCOME_HAS_MAIL).holds()).isTrue();
+        assertThat(find(early, OUTCOME_HAS_EMAIL).holds()).isTrue();
         assertThat(find(early, copied).holds()).isTrue();
-        assertThat(find(late, OUTCOME_HAS_MAIL).detail()).contains(id.toString());
+        assertThat(find(late, OUTCOME_HAS_EMAIL).detail()).contains(id.toString());
         assertThat(find(late, copied).detail()).contains(id.toString());
     }
 
     @Test
     void a_read_model_that_lacks_an_item_is_found_unless_it_is_recent_or_arrives_meanwhile() {
-        var rule = ReadModelRule.MAILS;
+        var rule = ReadModelRule.EMAILS;
         var ids = Stream.generate(UUID::randomUUID).limit(4).toList();
         var old = clock.instant().minus(GRACE).minusMillis(1);
         var due = Set.of("ORDER_PAID", "ORDER_READY 2");
@@ -315,7 +315,7 @@ class ShopAuditIT {
         }
         services.knows(rule.readModel(), new Items(ids.get(2), due, null, null));
         services.beforeAnswer(path -> {
-            if (path.contains("/due-mails?ids=")) {
+            if (path.contains("/due-emails?ids=")) {
                 services.knows(rule.readModel(), new Items(ids.get(3), due, null, null));
             }
         });
@@ -325,18 +325,18 @@ class ShopAuditIT {
     }
 
     @Test
-    void an_order_whose_mails_may_have_been_deleted_needs_none() {
+    void an_order_whose_emails_may_have_been_deleted_needs_none() {
         var order = ended();
         var longAgo = clock.instant().minus(Duration.ofDays(31));
         services.knows(
                 new OrderFact(order.orderId().value(), "STOCK_OUT", null, 2, longAgo, false));
         clock.advance(GRACE.plusMillis(1));
 
-        assertThat(check(OUTCOME_HAS_MAIL).holds()).isTrue();
+        assertThat(check(OUTCOME_HAS_EMAIL).holds()).isTrue();
     }
 
     @Test
-    void a_saga_or_a_mail_without_an_order() {
+    void a_saga_or_an_email_without_an_order() {
         var lost = mall.bringTo(SagaState.ORDER_COMPLETED, mall.anOrder());
         var settled = ended();
         services.knows(told(lost, "PAYMENT_REQUEST"));
@@ -345,7 +345,7 @@ class ShopAuditIT {
 
         assertThat(check(ORDER_MATCHES_SAGA).detail())
                 .isEqualTo(lost.orderId() + " does not exist, its saga is at ORDER_COMPLETED");
-        assertThat(check(AuditRule.MAILED_ORDER_EXISTS).detail())
+        assertThat(check(AuditRule.EMAILED_ORDER_EXISTS).detail())
                 .isEqualTo(lost.orderId() + " does not exist, but has an email");
     }
 
@@ -423,13 +423,13 @@ class ShopAuditIT {
         var ofProducts = Check.of(AuditRule.HELD_MATCHES_HOLDS, wrong);
         var ofOrders = Check.of(AuditRule.DUE_ORDER_IS_HANDLED, wrong);
         var ofCoupons = Check.of(AuditRule.COUPONS_ARE_COUNTED, wrong);
-        var ofMails = Check.of(AuditRule.MAIL_IS_SENT_ONCE, wrong);
+        var ofEmails = Check.of(AuditRule.EMAIL_IS_SENT_ONCE, wrong);
         services.says("orders", ofOrders);
         services.says("products", ofProducts);
         services.says("coupons", ofCoupons);
-        services.says("notifications", ofMails);
+        services.says("notifications", ofEmails);
 
-        assertThat(audit(5_000)).startsWith(ofProducts, ofOrders, ofCoupons, ofMails);
+        assertThat(audit(5_000)).startsWith(ofProducts, ofOrders, ofCoupons, ofEmails);
     }
 
     @Test

@@ -16,7 +16,7 @@ record InvoiceState(
         List<IssuedDocument> issued,
         BillingAddressRepository.@Nullable Stored address) {
 
-    /// Each change costs two numbers and two mails, so a customer has only a few. Staff have any
+    /// Each change costs two numbers and two emails, so a customer has only a few. Staff have any
     /// number.
     private static final int CUSTOMER_CHANGES_MAX = 2;
 

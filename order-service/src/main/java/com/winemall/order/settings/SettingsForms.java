@@ -57,7 +57,7 @@ import tools.jackson.databind.JsonNode;
 /// [SectionForm] takes it from the [Setting] in its section.
 final class SettingsForms {
 
-    /// These texts also appear in the headers of mails.
+    /// These texts also appear in the headers of emails.
     private static final String ONE_LINE = "[^\\x00-\\x1f]*";
 
     private static final String NOT_ONE_LINE = "must be one line";
@@ -229,7 +229,7 @@ final class SettingsForms {
 
         /// Returns the next version, or the last one if the wording is the same.
         ///
-        /// @param mayHaveLostOne whether the database may have lost a version of today. Mails and
+        /// @param mayHaveLostOne whether the database may have lost a version of today. Emails and
         ///   caches still know its name, so the new name also gets the time of day.
         LegalText after(@Nullable LegalText last, LocalDateTime now, boolean mayHaveLostOne) {
             var text = text();

@@ -158,7 +158,7 @@ class AllocationIT {
     }
 
     @Test
-    void two_wines_have_one_list_one_mail_and_one_order() {
+    void two_wines_have_one_list_one_email_and_one_order() {
         var white = planTwoWines();
         var row = "[{\"email\":\"%s\",\"quantities\":%s}]";
         var tooMany = admin.put(sale("/allocations"), row.formatted(lee.email(), "[1,5]"));
@@ -209,7 +209,7 @@ class AllocationIT {
             @Autowired @Qualifier("sendOffersAgain") Resync repair) {
         planTwoWines();
         csv("PUT", "", kim.email() + " 2 3").expect(200);
-        var mail = "ALLOCATION_OFFERED " + kim.id();
+        var email = "ALLOCATION_OFFERED " + kim.id();
 
         var expected =
                 jdbc.sql("select unnest(items) from (" + due.query() + ") as due")
@@ -226,9 +226,9 @@ class AllocationIT {
                         .param("now", utc(TestClock.now()))
                         .query(String.class)
                         .list();
-        repair.action().accept(new Resync.Gap(id.value(), Set.of(mail), 0, 0));
+        repair.action().accept(new Resync.Gap(id.value(), Set.of(email), 0, 0));
 
-        assertThat(expected).containsExactly(mail);
+        assertThat(expected).containsExactly(email);
         var again = notices.await(it -> it.saleId().equals(id) && it.ticket() == 2);
         assertThat(((AllocationOffered) again).shares()).hasSize(2);
     }

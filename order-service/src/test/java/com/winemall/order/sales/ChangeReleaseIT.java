@@ -140,7 +140,7 @@ class ChangeReleaseIT {
     }
 
     @Test
-    void the_lookup_for_mails_has_the_real_openings_and_follows_a_cancellation() {
+    void the_lookup_for_emails_has_the_real_openings_and_follows_a_cancellation() {
         var forAll = TestClock.now().plusSeconds(600).truncatedTo(ChronoUnit.MICROS);
         var sale = merchant.opened(plan().vipFirst(2, forAll));
         var service = vip().withToken(null).asService();

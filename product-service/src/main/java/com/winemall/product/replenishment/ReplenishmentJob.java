@@ -135,7 +135,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
                 .log("supplier call failed");
     }
 
-    /// Marks the request as failed. The stock manager gets a mail, and operators get a dead letter
+    /// Marks the request as failed. The stock manager gets an email, and operators get a dead letter
     /// with which they can open the request again.
     private void fail(Replenishment request, String reason) {
         transaction.executeWithoutResult(_ -> {
@@ -192,7 +192,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
     /// @param retryDelays the wait before each retry. If the last retry fails, the request has
     ///   failed
     /// @param restAfterFailure how long after a failed request no new one is opened for the
-    ///   product. The supplier would fail again, and the stock manager would get another mail
+    ///   product. The supplier would fail again, and the stock manager would get another email
     @Validated
     @ConfigurationProperties("winemall.replenishment")
     record ReplenishmentSettings(

@@ -143,7 +143,7 @@ class ReplenishmentRepository {
                 .update();
     }
 
-    /// @return the details for the mail to the stock manager; empty if the request was not OPEN
+    /// @return the details for the email to the stock manager; empty if the request was not OPEN
     Optional<Failure> fail(ReplenishmentId id, String error, Instant now) {
         return jdbc.sql(
                         """

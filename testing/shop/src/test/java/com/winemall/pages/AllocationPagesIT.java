@@ -158,7 +158,7 @@ class AllocationPagesIT extends ShoppingTest {
     }
 
     /// The shop gets the whole list, but only the browser takes its addresses for those of users:
-    /// 5,000 accounts and their mails would slow down all other tests.
+    /// 5,000 accounts and their emails would slow down all other tests.
     @Test
     void the_longest_list_is_saved() {
         offer(0, customer);

@@ -55,17 +55,17 @@ class AnnouncementPagesIT extends ConsoleTest {
         page.getByLabel("Subject in English").fill("The 2019 is here");
         page.getByLabel("Message in English").fill("Sixty bottles.");
         button("Next: preview email").click();
-        var mail = page.frameLocator(".mail-preview");
-        assertThat(mail.locator("body")).containsText("Sixty bottles.");
-        // The policy of the pages would block the inline styles of the mail.
-        assertThat(mail.locator("body")).hasCSS("margin-top", "0px");
-        assertThat(mail.locator("img")).not().hasJSProperty("naturalWidth", 0);
+        var email = page.frameLocator(".email-preview");
+        assertThat(email.locator("body")).containsText("Sixty bottles.");
+        // The policy of the pages would block the inline styles of the email.
+        assertThat(email.locator("body")).hasCSS("margin-top", "0px");
+        assertThat(email.locator("img")).not().hasJSProperty("naturalWidth", 0);
         var test = openAction(page, "Email yourself a test");
         assertThat(test.getByLabel("Email address")).hasValue(merchant.login().email());
         test.getByLabel("Email address").fill(tester);
         button("Send test").click();
         assertThat(page.getByText("Your test email is on its way.")).isVisible();
-        awaitMail(tester, "Sixty bottles.");
+        awaitEmail(tester, "Sixty bottles.");
 
         page.getByLabel("Message in English").fill("Fifty bottles.");
         assertThat(page.getByText("Save your changes before")).isVisible();
@@ -87,7 +87,7 @@ class AnnouncementPagesIT extends ConsoleTest {
         confirm();
 
         assertThat(page.locator(".stats dd").first()).hasText(Pattern.compile("^[1-9]"));
-        awaitMail(subscriber.email(), "Fifty bottles.");
+        awaitEmail(subscriber.email(), "Fifty bottles.");
         var announcement = merchant.read("/api/announcements/" + idInAddress());
         assertThat(announcement.get("saleId").asString()).isEqualTo(release.id());
         assertThat(announcement.at("/message/ko").asString())
@@ -120,10 +120,10 @@ class AnnouncementPagesIT extends ConsoleTest {
                 .findValuesAsString("saleId");
     }
 
-    private void awaitMail(String email, String words) {
+    private void awaitEmail(String address, String words) {
         eventually()
                 .untilAsserted(() ->
-                        assertThat(shop.mailbox().to(email))
-                                .anyMatch(mail -> mail.text().contains(words)));
+                        assertThat(shop.mailbox().to(address))
+                                .anyMatch(email -> email.text().contains(words)));
     }
 }

@@ -189,7 +189,7 @@ abstract class BrowserTest {
         return Long.toString(new Random().nextLong(600_000_000_000L, 700_000_000_000L));
     }
 
-    /// Returns the number by which pages and mails name an order.
+    /// Returns the number by which pages and emails name an order.
     static String numberOf(Order order) {
         var digits = order.id().substring(order.id().length() - 8).toUpperCase(Locale.ROOT);
         return digits.substring(0, 4) + " " + digits.substring(4);

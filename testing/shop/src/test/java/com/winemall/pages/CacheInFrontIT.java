@@ -91,7 +91,7 @@ class CacheInFrontIT {
         var document =
                 fromCache(() ->
                         get(
-                                release + "?mail=" + UUID.randomUUID(),
+                                release + "?email=" + UUID.randomUUID(),
                                 "Cookie",
                                 "session=1; access=" + UUID.randomUUID()));
 

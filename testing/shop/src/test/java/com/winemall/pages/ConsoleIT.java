@@ -85,7 +85,7 @@ class ConsoleIT extends ConsoleTest {
                     "/console/settings/pages",
                     "/console/settings/history",
                     "/console/holidays",
-                    "/console/mails",
+                    "/console/emails",
                     "/console/staff",
                     "/console/integrations",
                     "/console/no/such/page");
@@ -179,13 +179,13 @@ class ConsoleIT extends ConsoleTest {
         var faults = new SystemFaults(this);
         var stuck = faults.stuckOrder(shop.newShopper(), addWineWithLongTitle(0));
         faults.deadLetters();
-        faults.failedMail();
+        faults.failedEmail();
         faults.finding();
         return List.of(
                 "/console",
                 "/console/system",
                 "/console/orders/" + stuck.id(),
-                "/console/mails?status=FAILED",
+                "/console/emails?status=FAILED",
                 "/console/dead-letters",
                 "/console/audit");
     }
@@ -223,13 +223,13 @@ class ConsoleIT extends ConsoleTest {
     @Test
     void only_staff_can_see_the_console() {
         var customer = newCustomer("Kim Seoyeon").login();
-        open("/console/mails");
+        open("/console/emails");
         page.getByLabel("Email address").fill(customer.email());
         page.getByLabel("Password").fill(customer.password());
         button("Log in").click();
 
         assertThat(heading("Staff access required")).isVisible();
-        assertThat(page).hasURL(address + "/console/mails");
+        assertThat(page).hasURL(address + "/console/emails");
         assertThat(page.locator("nav a")).hasCount(0);
     }
 
@@ -263,7 +263,7 @@ class ConsoleIT extends ConsoleTest {
         var faults = new SystemFaults(this);
         var order = faults.stuckOrder(shop.newShopper(), merchant.addWine(0));
         faults.deadLetters();
-        faults.failedMail();
+        faults.failedEmail();
         openAsAdministrator("/console");
         press(page.getByText("1 order stuck"), "Enter");
         assertThat(page.locator("h1"))
@@ -972,11 +972,11 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void a_mail_is_read_and_sent_again() {
+    void an_email_is_read_and_sent_again() {
         var customer = newCustomer("Kim Seoyeon");
         var order = customer.order(merchant.addWine(1), 1);
         order.pay();
-        customer.awaitMails("ORDER_PAID");
+        customer.awaitEmails("ORDER_PAID");
         var bouncing = unique("bounce+kim") + "@simulator.amazonses.com";
         var account = Map.of("email", bouncing, "name", "Kim", "password", unique("cellar door"));
         shop.gateway().post("/api/users", null, account).expect(201);
@@ -985,7 +985,7 @@ class ConsoleIT extends ConsoleTest {
                         merchant.read("/api/notifications/suppressions")
                                 .toString()
                                 .contains(bouncing));
-        openAsAdministrator("/console/mails?orderId=" + order.id());
+        openAsAdministrator("/console/emails?orderId=" + order.id());
 
         var subject = "payment received";
         page.locator("summary").getByText(subject).click();
@@ -999,7 +999,7 @@ class ConsoleIT extends ConsoleTest {
         eventually()
                 .untilAsserted(() ->
                         assertThat(shop.mailbox().to(customer.login().email()))
-                                .filteredOn(mail -> mail.subject().contains(subject))
+                                .filteredOn(email -> email.subject().contains(subject))
                                 .hasSize(2));
     }
 

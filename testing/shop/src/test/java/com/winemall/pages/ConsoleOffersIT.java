@@ -149,11 +149,11 @@ class ConsoleOffersIT extends ConsoleTest {
                 .map(it -> it.get("email").asString())
                 .containsExactly(household.getLast().login().email());
 
-        household.getFirst().awaitMails("BALLOT_ENTRY_EXCLUDED", "BALLOT_ENTRY_READMITTED");
+        household.getFirst().awaitEmails("BALLOT_ENTRY_EXCLUDED", "BALLOT_ENTRY_READMITTED");
         eventually()
                 .untilAsserted(() ->
                         assertThat(shop.mailbox().to(household.getLast().login().email()))
-                                .anyMatch(mail -> mail.text().contains(REASON)));
+                                .anyMatch(email -> email.text().contains(REASON)));
 
         merchant.afterTest(() -> setBeaconDown(false));
         setBeaconDown(true);

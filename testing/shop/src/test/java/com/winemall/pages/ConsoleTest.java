@@ -55,7 +55,7 @@ abstract class ConsoleTest extends BrowserTest {
             Map.of("type", "PICKUP", "storeId", "0199a0b0-0000-7000-8000-000000000101");
     static final Map<String, ?> DELIVERY = deliveryTo("Lee Jun", "010-0000-0000", "1 Home-ro");
 
-    /// The tests share these, because each invitation takes a mail and several password hashes.
+    /// The tests share these, because each invitation takes an email and several password hashes.
     private static final Map<String, Login> STAFF_BY_ROLE = new ConcurrentHashMap<>();
 
     /// The addresses of the requests that got 403.
@@ -109,7 +109,7 @@ abstract class ConsoleTest extends BrowserTest {
         return user.login().email();
     }
 
-    /// Returns a new customer who gets mails in English.
+    /// Returns a new customer who gets emails in English.
     Shopper newCustomer(String name) {
         return shop.newShopper(name, "en");
     }

@@ -51,9 +51,9 @@ class ConsumerLawPagesIT extends ConsoleTest {
         shop.caches().awaitSettings();
         var customer = newCustomer("Jeanne");
         customer.buy(wine, 1);
-        customer.awaitMails("ORDER_PAID");
+        customer.awaitEmails("ORDER_PAID");
         assertThat(shop.mailbox().to(customer.login().email()))
-                .flatExtracting(MailboxClient.Mail::attachments)
+                .flatExtracting(MailboxClient.Email::attachments)
                 .extracting(MailboxClient.Attachment::fileName)
                 .contains(
                         "terms-of-sale-template.txt", "withdrawal-form.txt", "legal-guarantee.jpg");

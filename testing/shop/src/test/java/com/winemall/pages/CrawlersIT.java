@@ -179,7 +179,7 @@ class CrawlersIT {
     }
 
     @Test
-    void the_picture_in_a_mail_is_the_present_photo_or_else_a_drawn_bottle() throws Exception {
+    void the_picture_in_an_email_is_the_present_photo_or_else_a_drawn_bottle() throws Exception {
         var wine = wineLikeAlmaviva(7, Map.of());
         var photo = addPhoto(wine);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Importing customers and putting them into groups, and the pages of the links in their mails.
+/// Importing customers and putting them into groups, and the pages of the links in their emails.
 @Tag("slow")
 class CustomerPagesIT extends ConsoleTest {
 

@@ -167,7 +167,7 @@ class DeskPagesIT extends ConsoleTest {
         rival.orderOf(rival.enter(sales.waitlisted())).pay();
         customer.enter(sales.soldOut()).expect(409);
         customer.enter(sales.waitlisted()).expect(202);
-        customer.awaitMails("ALLOCATION_OFFERED");
+        customer.awaitEmails("ALLOCATION_OFFERED");
 
         shop.advanceClockTo(unpaid.paymentDueAt());
         unpaid.awaitStatus("TIMEOUT");

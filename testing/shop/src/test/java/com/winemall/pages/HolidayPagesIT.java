@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/// Closing the shop, and the mail to staff for a new order.
+/// Closing the shop, and the email to staff for a new order.
 @Tag("slow")
 class HolidayPagesIT extends ShoppingTest {
 
@@ -57,12 +57,12 @@ class HolidayPagesIT extends ShoppingTest {
     }
 
     @Test
-    void an_administrator_chooses_who_gets_a_mail_for_each_new_order() {
+    void an_administrator_chooses_who_gets_an_email_for_each_new_order() {
         var path = "/api/notifications/new-order-recipients";
         var before = Map.of("addresses", merchant.read(path).get("addresses"));
         merchant.afterTest(() -> merchant.login().put(path, before).expect(200));
 
-        openAsAdministrator("/console/mails");
+        openAsAdministrator("/console/emails");
         action(page, "Edit recipients").click();
         page.getByLabel("Staff email addresses").fill("a@shop.test, b@shop.test");
 

@@ -289,7 +289,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     void staff_reinstate_a_lapsed_order_with_its_late_transfer_in_one_step() {
         var order = unpaid("TRANSFER");
         shop.advanceClockTo(order.paymentDueAt());
-        order.awaitStatus("TIMEOUT").customer().awaitMails("ORDER_TIMED_OUT");
+        order.awaitStatus("TIMEOUT").customer().awaitEmails("ORDER_TIMED_OUT");
         openAs("CELLAR", "/console" + pageOf(order));
 
         var form = Console.openAction(page, "Reinstate order");

@@ -44,11 +44,11 @@ class SalePagesIT extends ConsoleTest {
 
         link("Create announcement").click();
         button("Next: preview email").click();
-        var mail = page.frameLocator(".mail-preview");
-        assertThat(mail.locator("body")).containsText("A <steep> hill.");
-        assertThat(mail.locator("body"))
+        var email = page.frameLocator(".email-preview");
+        assertThat(email.locator("body")).containsText("A <steep> hill.");
+        assertThat(email.locator("body"))
                 .containsText("48 bottles in total, limited to 1 bottle per customer");
-        assertThat(mail.locator("img").first()).hasJSProperty("naturalWidth", PICTURE_WIDTH);
+        assertThat(email.locator("img").first()).hasJSProperty("naturalWidth", PICTURE_WIDTH);
 
         open(path + "?lang=ko");
         var picture = page.locator(".story img");
@@ -102,7 +102,7 @@ class SalePagesIT extends ConsoleTest {
         var listed = logIn();
         var list = List.of(Map.of("email", listed.login().email(), "quantity", 1));
         merchant.login().put(allocation.path() + "/allocations", list).expect(200);
-        listed.awaitMails("ALLOCATION_OFFERED");
+        listed.awaitEmails("ALLOCATION_OFFERED");
         var other = shop.newShopper().login();
         var words = Map.of("en", "Spring");
         var draft = Map.of("subject", words, "message", words, "saleId", allocation.id());

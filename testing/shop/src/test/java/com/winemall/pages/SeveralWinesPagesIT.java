@@ -169,12 +169,12 @@ class SeveralWinesPagesIT extends ShoppingTest {
         assertThat(button("Enter the ballot")).isVisible();
         customer.entryIn(ballot).expect(404);
         assertThat(page.locator(".notice.danger")).hasCount(0);
-        customer.awaitMails("BALLOT_ENTERED", "BALLOT_ENTRY_WITHDRAWN");
+        customer.awaitEmails("BALLOT_ENTERED", "BALLOT_ENTRY_WITHDRAWN");
     }
 
     /// The customer takes three bottles or none, and the second wine has only one.
     @Test
-    void a_customer_wins_one_wine_loses_the_second_and_checks_both_with_the_mailed_receipt()
+    void a_customer_wins_one_wine_loses_the_second_and_checks_both_with_the_emailed_receipt()
             throws Exception {
         assumeTrue(VerifyBallotScript.canRun(), "Install Node.js to run the verifier");
         var ballot = openBallot(Map.of(), 3, 1);
@@ -185,7 +185,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
         assertThat(heading("You have entered the ballot")).isVisible();
         var link = shop.awaitLink(customer.login().email(), pageOf(ballot) + "#receipt=");
         var listed = closeList(ballot);
-        customer.awaitMails("BALLOT_LISTED");
+        customer.awaitEmails("BALLOT_LISTED");
 
         shop.advanceClockTo(ballot.startsAt().plusSeconds(310));
 

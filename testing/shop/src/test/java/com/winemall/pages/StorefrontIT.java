@@ -775,7 +775,7 @@ class StorefrontIT extends ShoppingTest {
         var customer = logIn();
 
         customer.buy(addWine(1), 1);
-        customer.awaitMails("ORDER_PAID");
+        customer.awaitEmails("ORDER_PAID");
         open("/account");
         page.getByText("Your data").click();
 

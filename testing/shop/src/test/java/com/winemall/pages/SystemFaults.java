@@ -88,9 +88,9 @@ final class SystemFaults {
                 List.of());
     }
 
-    /// Shows one mail as failed, and none as in doubt.
-    void failedMail() {
-        var mail =
+    /// Shows one email as failed, and none as in doubt.
+    void failedEmail() {
+        var email =
                 Map.of(
                         "id", UUID.randomUUID(),
                         "kind", "PAYMENT_REQUEST",
@@ -100,7 +100,7 @@ final class SystemFaults {
                         "attempts", 1,
                         "createdAt", test.shop.now(),
                         "lastError", "550 mailbox unavailable");
-        test.answer("/api/notifications\\?.*status=FAILED.*", () -> pageOf(List.of(mail)));
+        test.answer("/api/notifications\\?.*status=FAILED.*", () -> pageOf(List.of(email)));
         test.answer("/api/notifications\\?.*status=IN_DOUBT.*", () -> pageOf(List.of()));
     }
 

@@ -79,7 +79,7 @@ class VatPagesIT extends ConsoleTest {
         Shop.eventually()
                 .untilAsserted(() ->
                         assertThat(shop.mailbox().to(customer.login().email()))
-                                .anyMatch(mail -> mail.text().contains("Export without VAT")));
+                                .anyMatch(email -> email.text().contains("Export without VAT")));
     }
 
     /// A saved rate cannot be unset again, so the request does not reach the shared shop.

@@ -59,7 +59,7 @@ final class Programs implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + port(program));
     }
 
-    /// The address in browsers and mails. Passkeys do not work with an IP address.
+    /// The address in browsers and emails. Passkeys do not work with an IP address.
     URI shopUrl() {
         return URI.create("http://localhost:" + port("gateway"));
     }
@@ -122,8 +122,8 @@ final class Programs implements AutoCloseable {
         arguments.add("spring.kafka.admin.operation-timeout=30s");
         arguments.add("spring.data.redis.port=" + redis);
 
-        arguments.add("winemall.mail.ses.endpoint=" + address("mailbox"));
-        arguments.add("winemall.mail.feedback.endpoint=" + address("mailbox"));
+        arguments.add("winemall.email.ses.endpoint=" + address("mailbox"));
+        arguments.add("winemall.email.feedback.endpoint=" + address("mailbox"));
         arguments.add("winemall.replenishment.supplier.url=" + address("supplier"));
         arguments.add("winemall.payments.provider.url=" + address("payments"));
         arguments.add("winemall.beacon.relays=" + address("beacon"));

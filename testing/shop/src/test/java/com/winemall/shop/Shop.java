@@ -89,7 +89,7 @@ public final class Shop implements AutoCloseable {
     }
 
     /// Returns a customer who has had this name and language from the start. A later change would
-    /// reach notification-service by itself, and could be overtaken by the customer's first mail.
+    /// reach notification-service by itself, and could be overtaken by the customer's first email.
     public Shopper newShopper(String name, String language) {
         return newShoppers(Map.of("count", 1, "name", name, "locale", language)).getFirst();
     }
@@ -117,11 +117,11 @@ public final class Shop implements AutoCloseable {
     }
 
     /// Returns the customer who has signed up with this address and password.
-    public Shopper shopper(String email, String password) {
-        return new Shopper(this, new Login(gateway, email, password));
+    public Shopper shopper(String address, String password) {
+        return new Shopper(this, new Login(gateway, address, password));
     }
 
-    /// The mails that have reached the simulator of Amazon SES.
+    /// The emails that have reached the simulator of Amazon SES.
     public MailboxClient mailbox() {
         return new MailboxClient(programs.address("mailbox"));
     }
@@ -136,21 +136,21 @@ public final class Shop implements AutoCloseable {
         return new MallClient(programs.address(name));
     }
 
-    /// Waits until a mail of each of these kinds has been sent to an address.
+    /// Waits until an email of each of these kinds has been sent to an address.
     ///
-    /// @param kinds names of notification-service's `MailKind`
-    public void awaitMails(String address, String... kinds) {
-        eventually().untilAsserted(() -> assertThat(mailsTo(address)).contains(kinds));
+    /// @param kinds names of notification-service's `EmailKind`
+    public void awaitEmails(String address, String... kinds) {
+        eventually().untilAsserted(() -> assertThat(emailsTo(address)).contains(kinds));
     }
 
-    /// Waits for a mail with a link to a page, and returns the newest such link.
-    public String awaitLink(String email, String path) {
+    /// Waits for an email with a link to a page, and returns the newest such link.
+    public String awaitLink(String address, String path) {
         var link = Pattern.compile(Pattern.quote(url() + path) + "[^\\s)>]*");
         return eventually()
                 .until(
                         () ->
-                                mailbox().to(email).stream()
-                                        .flatMap(mail -> link.matcher(mail.text()).results())
+                                mailbox().to(address).stream()
+                                        .flatMap(email -> link.matcher(email.text()).results())
                                         .map(MatchResult::group)
                                         .findFirst(),
                         Optional::isPresent)
@@ -158,23 +158,23 @@ public final class Shop implements AutoCloseable {
     }
 
     /// Like [#awaitLink], but returns only the link's token.
-    public String awaitToken(String email, String path) {
-        return awaitLink(email, path).split("token=", 2)[1];
+    public String awaitToken(String address, String path) {
+        return awaitLink(address, path).split("token=", 2)[1];
     }
 
     /// Confirms an address with the newest link that was sent to it.
-    public void confirmAddress(String email) {
-        var token = awaitToken(email, "/confirm");
+    public void confirmAddress(String address) {
+        var token = awaitToken(address, "/confirm");
         gateway.post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
     }
 
-    /// Returns the kinds of the mails that were sent to an address.
-    public List<String> mailsTo(String address) {
+    /// Returns the kinds of the emails that were sent to an address.
+    public List<String> emailsTo(String address) {
         return merchant.read("/api/notifications?size=100&recipient=" + address)
                 .get("content")
                 .valueStream()
-                .filter(mail -> mail.get("status").asString().equals("SENT"))
-                .map(mail -> mail.get("kind").asString())
+                .filter(email -> email.get("status").asString().equals("SENT"))
+                .map(email -> email.get("kind").asString())
                 .toList();
     }
 

@@ -83,14 +83,14 @@ public final class Shopper {
         return login.post("/api/coupon-campaigns/" + campaign + "/claims", Map.of());
     }
 
-    /// Waits until the customer has been sent a mail of each of these kinds.
-    public void awaitMails(String... kinds) {
-        shop.awaitMails(login.email(), kinds);
+    /// Waits until the customer has been sent an email of each of these kinds.
+    public void awaitEmails(String... kinds) {
+        shop.awaitEmails(login.email(), kinds);
     }
 
-    /// Returns the kinds of the mails that the customer has been sent so far.
-    public List<String> mails() {
-        return shop.mailsTo(login.email());
+    /// Returns the kinds of the emails that the customer has been sent so far.
+    public List<String> emails() {
+        return shop.emailsTo(login.email());
     }
 
     private Order orderWithId(String id) {

@@ -40,7 +40,7 @@ final class MerchantLaws {
             "The shop's fault never makes the remaining bottles dearer.";
     private static final String SAME =
             "Two histories that leave the same goods, for the same reasons, cost the same and have the same VAT.";
-    private static final String MAILED = "Every amount in a mail is one that was booked.";
+    private static final String EMAILED = "Every amount in an email is one that was booked.";
     private static final String DEADLINES =
             "No deadline takes something from a customer who could not act.";
 
@@ -91,8 +91,8 @@ final class MerchantLaws {
 
     /// Checks the laws that hold at all times.
     void check() {
-        shop.unreadMails.forEach(this::itsAmountsWereBooked);
-        shop.unreadMails.clear();
+        shop.unreadEmails.forEach(this::itsAmountsWereBooked);
+        shop.unreadEmails.clear();
         for (var notes : shop.notes()) {
             eachBottleIsRefundedOnce(notes);
             thePriceIsRight(notes);
@@ -534,11 +534,11 @@ final class MerchantLaws {
                 notes.customer);
     }
 
-    // 8. Every amount in a mail is one that was booked.
+    // 8. Every amount in an email is one that was booked.
 
-    private void itsAmountsWereBooked(OrderEvent mail) {
-        var notes = shop.notesOf(mail.orderId());
-        if (mail instanceof OrderEvent.OrderPaid paid) {
+    private void itsAmountsWereBooked(OrderEvent email) {
+        var notes = shop.notesOf(email.orderId());
+        if (email instanceof OrderEvent.OrderPaid paid) {
             var payment = shop.bookingsOf(notes).getFirst();
             var purchase = paid.purchase();
             var told = List.of(paid.total(), purchase.discount());
@@ -548,43 +548,43 @@ final class MerchantLaws {
                             payment.lines().stream().mapToLong(Booking.Line::discount).sum());
             require(
                     told.equals(booked),
-                    MAILED,
-                    "A mail names %s as the total and the discount of %s, and the books have %s.",
+                    EMAILED,
+                    "An email names %s as the total and the discount of %s, and the books have %s.",
                     told,
                     notes,
                     booked);
-        } else if (mail instanceof OrderEvent.OrderRefunded refunded) {
+        } else if (email instanceof OrderEvent.OrderRefunded refunded) {
             require(
                     shop.bookingsOf(notes).stream()
                             .anyMatch(it -> -it.amount() == refunded.amount()),
-                    MAILED,
-                    "A mail tells of a refund of %,d for %s, which is not in the books.",
+                    EMAILED,
+                    "An email tells of a refund of %,d for %s, which is not in the books.",
                     refunded.amount(),
                     notes);
             whatIsWithheldWasKept(notes, refunded);
         }
     }
 
-    /// What a mail calls refunded and what it calls withheld must both have been paid for the goods
+    /// What an email calls refunded and what it calls withheld must both have been paid for the goods
     /// that it is about.
-    private void whatIsWithheldWasKept(OrderNotes notes, OrderEvent.OrderRefunded mail) {
+    private void whatIsWithheldWasKept(OrderNotes notes, OrderEvent.OrderRefunded email) {
         long withheld =
-                Objects.requireNonNullElse(mail.repriced(), 0L)
-                        + Objects.requireNonNullElse(mail.deduction(), 0L);
+                Objects.requireNonNullElse(email.repriced(), 0L)
+                        + Objects.requireNonNullElse(email.deduction(), 0L);
         var order = order(notes);
         long price =
                 shop.orders.adjustmentsOf(notes.id).stream()
-                        .filter(it -> it.amount() == mail.amount())
+                        .filter(it -> it.amount() == email.amount())
                         .mapToLong(MerchantLaws::priceOfRemoved)
                         .max()
                         .orElse(0);
         long most =
                 Math.max(price, order.status().isEnded() ? order.total() + notes.deductions : 0);
         require(
-                withheld == 0 || mail.amount() + withheld <= most + ROUNDING,
-                MAILED,
-                "A mail says that %,d were refunded and %,d withheld, for goods that had cost %,d.",
-                mail.amount(),
+                withheld == 0 || email.amount() + withheld <= most + ROUNDING,
+                EMAILED,
+                "An email says that %,d were refunded and %,d withheld, for goods that had cost %,d.",
+                email.amount(),
                 withheld,
                 most);
     }

@@ -7,9 +7,9 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.order.TransferAccount;
-import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.order.SimulatedMails;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.order.SimulatedEmails;
 import com.winemall.notification.webhook.SimulatedWebhooks;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.OrderView;
@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/// What customers know from their mails, and another program from its webhooks, has to agree with
+/// What customers know from their emails, and another program from its webhooks, has to agree with
 /// the orders. The real rules of notification-service make both.
 final class NotificationLaws {
 
@@ -35,8 +35,8 @@ final class NotificationLaws {
     private final SimulatedShop shop;
     private final Map<OrderId, Request> requests = new HashMap<>();
 
-    // A mail or a webhook that is known is not sent again.
-    private final Set<String> mails = new HashSet<>();
+    // An email or a webhook that is known is not sent again.
+    private final Set<String> emails = new HashSet<>();
     private final Set<UUID> webhooks = new HashSet<>();
 
     /// The program reads an order whenever it gets a webhook about it.
@@ -48,31 +48,31 @@ final class NotificationLaws {
     }
 
     private void hear(OrderId id, Message message) {
-        SimulatedMails.of(message)
-                .filter(mail -> mails.add(mail.kind() + " " + SimulatedMails.causeOf(message)))
-                .ifPresent(mail -> read(id, mail));
+        SimulatedEmails.of(message)
+                .filter(email -> emails.add(email.kind() + " " + SimulatedEmails.causeOf(message)))
+                .ifPresent(email -> read(id, email));
         if (SimulatedWebhooks.idOf(message).filter(webhooks::add).isPresent()) {
             copies.put(id, seenByProgram(id));
         }
     }
 
-    private void read(OrderId id, MailContent mail) {
-        switch (mail) {
-            case OrderMail.PaymentRequest it ->
+    private void read(OrderId id, EmailContent email) {
+        switch (email) {
+            case OrderEmail.PaymentRequest it ->
                     requests.putIfAbsent(
                             id, new Request(it.total().units(), it.paymentDueAt(), null));
-            case OrderMail.PaymentInstructions it ->
+            case OrderEmail.PaymentInstructions it ->
                     requests.put(
                             id,
                             new Request(it.amount().units(), it.paymentDueAt(), shop.bankAccount));
-            case OrderMail.PaymentRequestRevised it ->
+            case OrderEmail.PaymentRequestRevised it ->
                     requests.put(
                             id,
                             new Request(
                                     it.amount() == null ? 0 : it.amount().units(),
                                     it.paymentDueAt(),
                                     Objects.requireNonNullElse(it.newAccount(), shop.bankAccount)));
-            case OrderMail.OrderPaid _ -> requests.put(id, Request.NONE);
+            case OrderEmail.OrderPaid _ -> requests.put(id, Request.NONE);
             default -> {}
         }
     }

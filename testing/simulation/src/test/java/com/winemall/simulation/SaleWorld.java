@@ -585,7 +585,7 @@ final class SaleWorld {
     private void afterTransaction() {
         ballotLaws.observe();
         sale.items().forEach(this::nothingIsPromisedTwice);
-        var mails =
+        var emails =
                 sale.notices().stream()
                         .skip(noticesSeen)
                         // These two are about a single wine.
@@ -594,7 +594,7 @@ final class SaleWorld {
                         .map(it -> List.of(it.customerId(), it.getClass()))
                         .toList();
         noticesSeen = sale.notices().size();
-        require(Set.copyOf(mails).size() == mails.size(), "a customer got a mail for each wine");
+        require(Set.copyOf(emails).size() == emails.size(), "a customer got an email for each wine");
         require(
                 sale.items().stream().map(it -> it.current().plan().endsAt()).distinct().count()
                         == 1,
@@ -718,16 +718,16 @@ final class SaleWorld {
         }
     }
 
-    /// Mails with the same ticket would be taken for one.
+    /// Emails with the same ticket would be taken for one.
     private void everybodyWasTold(SimulatedItem item) {
         var notices = sale.notices();
-        long mails =
+        long emails =
                 notices.stream()
                         .map(it ->
                                 List.of(it.saleId(), it.customerId(), it.ticket(), it.getClass()))
                         .distinct()
                         .count();
-        require(mails == notices.size(), "two mails would be taken for one");
+        require(emails == notices.size(), "two emails would be taken for one");
         for (var share : item.shares()) {
             int told =
                     notices.stream()

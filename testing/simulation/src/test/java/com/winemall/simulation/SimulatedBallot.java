@@ -58,7 +58,7 @@ final class SimulatedBallot implements BallotRecordRepository {
         progress = Ballot.NEW;
     }
 
-    /// In the simulation, the mail to a winner leaves at once.
+    /// In the simulation, the email to a winner leaves at once.
     @Override
     public boolean hasUntoldWinners(Instant since) {
         return false;

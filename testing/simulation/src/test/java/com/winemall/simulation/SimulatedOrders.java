@@ -127,7 +127,7 @@ final class SimulatedOrders implements SimulatedService {
         calendar = holidays;
     }
 
-    void mailsWith(Consumer<OrderEvent> notificationService) {
+    void emailsWith(Consumer<OrderEvent> notificationService) {
         mailer = notificationService;
     }
 
@@ -210,7 +210,7 @@ final class SimulatedOrders implements SimulatedService {
 
     private Following apply(Message message) {
         return switch (message) {
-            // The mail to a winner leaves at once.
+            // The email to a winner leaves at once.
             case OrderOutcome.OrderCompleted win when win.won() != null ->
                     change(
                             win.orderId(),

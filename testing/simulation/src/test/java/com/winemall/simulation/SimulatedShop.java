@@ -98,8 +98,8 @@ final class SimulatedShop {
     final Map<Customer, Bottles> askedOfBallot = new EnumMap<>(Customer.class);
     final Set<Customer> formerCustomers = EnumSet.noneOf(Customer.class);
 
-    /// The events from which mails are written, until the [MerchantLaws] have read them.
-    final List<OrderEvent> unreadMails = new ArrayList<>();
+    /// The events from which emails are written, until the [MerchantLaws] have read them.
+    final List<OrderEvent> unreadEmails = new ArrayList<>();
 
     /// The holidays that were really kept, and the one that is planned.
     final List<Period> holidays = new ArrayList<>();
@@ -132,7 +132,7 @@ final class SimulatedShop {
         stock.answersTo(orchestrator, new OrderReplies());
         coupons.answersTo(orchestrator);
         orders.tells(orchestrator, stock);
-        orders.mailsWith(unreadMails::add);
+        orders.emailsWith(unreadEmails::add);
         orders.follows(() ->
                 new ClosedDays(holidays.stream().filter(it -> !it.from().isAfter(now())).toList()));
     }

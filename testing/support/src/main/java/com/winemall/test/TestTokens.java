@@ -90,7 +90,7 @@ public final class TestTokens {
         return signed(KEY, new JWTClaimsSet.Builder(claims).claim("name", "Till (API)").build());
     }
 
-    /// Of a user who has not confirmed the e-mail address.
+    /// Of a user who has not confirmed the email address.
     public static String unconfirmed(CustomerId id) {
         return customerWith(id, "email_verified", false);
     }
@@ -115,12 +115,12 @@ public final class TestTokens {
         return customerWith(id, "account_from", Date.from(from));
     }
 
-    /// Of a user who confirmed the e-mail address at this time.
+    /// Of a user who confirmed the email address at this time.
     public static String confirmedAt(CustomerId id, Instant time) {
         return customerWith(id, "confirmed_at", Date.from(time));
     }
 
-    /// @param mailbox the same for users whose mails arrive in one place
+    /// @param mailbox the same for users whose emails arrive in one place
     public static String withMailbox(CustomerId id, String mailbox) {
         return customerWith(id, "mailbox", mailbox);
     }

@@ -3,7 +3,7 @@ package com.winemall.wholeshop;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.wholeshop.BuyingIT.assertHeading;
 import static com.winemall.wholeshop.BuyingIT.click;
-import static com.winemall.wholeshop.BuyingIT.pathInMail;
+import static com.winemall.wholeshop.BuyingIT.pathInEmail;
 import static com.winemall.wholeshop.OpenMall.SHOP_URL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,7 +88,7 @@ class BehindProxyIT {
         page.getByLabel("Password").fill("a long enough password");
         click(page, "Create an account");
         page.waitForURL(SHOP_URL + "/");
-        page.navigate(SHOP_URL + pathInMail(email, "/confirm\\?token=[\\w.-]+"));
+        page.navigate(SHOP_URL + pathInEmail(email, "/confirm\\?token=[\\w.-]+"));
         click(page, "Confirm");
         assertThat(page.getByText("Your email address is confirmed.")).isVisible();
         page.navigate(SHOP_URL + "/sales/" + sale);
@@ -99,7 +99,7 @@ class BehindProxyIT {
         click(page, "Pay");
 
         assertHeading(page, "Thank you! Your order is confirmed");
-        assertThat(page.url()).startsWith(SHOP_URL + pathInMail(email, "/orders/[\\w-]+"));
+        assertThat(page.url()).startsWith(SHOP_URL + pathInEmail(email, "/orders/[\\w-]+"));
         page.waitForCondition(isLive::get);
         assertThat(join.headers()).containsKey("strict-transport-security");
         assertThat(page.context().cookies())

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// A customer buys a bottle in a browser, from signing up to the link in the last mail.
+/// A customer buys a bottle in a browser, from signing up to the link in the last email.
 @Tag(OpenMall.ONE_PROCESS)
 @ExtendWith(Chromium.class)
 class BuyingIT {
@@ -28,7 +28,7 @@ class BuyingIT {
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();
 
-    private final String email = "kim-" + UUID.randomUUID() + "@example.com";
+    private final String address = "kim-" + UUID.randomUUID() + "@example.com";
 
     @Test
     void a_new_customer_wins_a_bottle_in_a_sale_and_pays(Page page) {
@@ -37,11 +37,11 @@ class BuyingIT {
 
         page.navigate(SHOP + "/join");
         page.getByLabel("Name").fill("Kim");
-        page.getByLabel("Email address").fill(email);
+        page.getByLabel("Email address").fill(address);
         page.getByLabel("Password").fill(PASSWORD);
         click(page, "Create an account");
         page.waitForURL(SHOP + "/");
-        page.navigate(SHOP + pathInMail(email, "/confirm\\?token=[\\w.-]+"));
+        page.navigate(SHOP + pathInEmail(address, "/confirm\\?token=[\\w.-]+"));
         click(page, "Confirm");
         assertThat(page.getByText("Your email address is confirmed.")).isVisible();
 
@@ -55,7 +55,7 @@ class BuyingIT {
         assertHeading(page, "Thank you! Your order is confirmed");
         assertThat(page.getByText("You paid 52,000 won.")).isVisible();
 
-        page.navigate(SHOP + pathInMail(email, "/orders/[\\w-]+"));
+        page.navigate(SHOP + pathInEmail(address, "/orders/[\\w-]+"));
         assertHeading(page, "Thank you! Your order is confirmed");
         MALL.auditHolds();
     }
@@ -112,17 +112,17 @@ class BuyingIT {
                 .isVisible();
     }
 
-    /// The path of a mailed link to the shop.
+    /// The path of an emailed link to the shop.
     ///
     /// @param path a regular expression
-    static String pathInMail(String email, String path) {
+    static String pathInEmail(String address, String path) {
         var mailbox = new MailboxClient(Addresses.MAILBOX);
         var link = Pattern.compile(Pattern.quote(OpenMall.SHOP_URL) + "(" + path + ")");
         return eventually()
                 .until(
                         () ->
-                                mailbox.to(email).stream()
-                                        .flatMap(mail -> link.matcher(mail.text()).results())
+                                mailbox.to(address).stream()
+                                        .flatMap(email -> link.matcher(email.text()).results())
                                         .map(found -> found.group(1))
                                         .findFirst(),
                         Optional::isPresent)

@@ -33,14 +33,14 @@ import tools.jackson.databind.JsonNode;
 
 /// "Database data loss" of the runbook: databases lose their last commits, while Kafka, Redis and
 /// the payment provider keep everything. After the repairs, the audit holds, the provider has
-/// exactly the money of the orders that go on, and the customers have their mails.
+/// exactly the money of the orders that go on, and the customers have their emails.
 @Tag("nightly")
 @Tag(OpenMall.ONE_PROCESS)
 class FailoverIT {
 
-    private static final String CANCELLED_MAIL = ".*(has been cancelled|취소되었습니다).*";
-    private static final String REFUNDED_MAIL = ".*(refund has been issued|환불이 완료).*";
-    private static final String PAID_MAIL = ".*(payment received|결제가 완료).*";
+    private static final String CANCELLED_EMAIL = ".*(has been cancelled|취소되었습니다).*";
+    private static final String REFUNDED_EMAIL = ".*(refund has been issued|환불이 완료).*";
+    private static final String PAID_EMAIL = ".*(payment received|결제가 완료).*";
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();
 
@@ -87,7 +87,7 @@ class FailoverIT {
         assertThat(operator.repairsOf(other.id)).contains("KEEP_ORDER");
         assertKept(first, 2 * PRICE);
         assertKept(other, PRICE);
-        assertEnded(later, CANCELLED_MAIL, REFUNDED_MAIL);
+        assertEnded(later, CANCELLED_EMAIL, REFUNDED_EMAIL);
         assertOnHand(rare, 0);
         assertOnHand(plenty, 4);
         ship(first).expect(200);
@@ -115,8 +115,8 @@ class FailoverIT {
         operator.repairAll();
 
         assertKept(paidLater, PRICE);
-        assertEnded(unpaid, CANCELLED_MAIL);
-        assertEnded(paid, CANCELLED_MAIL, REFUNDED_MAIL);
+        assertEnded(unpaid, CANCELLED_EMAIL);
+        assertEnded(paid, CANCELLED_EMAIL, REFUNDED_EMAIL);
         assertThat(operator.get("/api/sagas/" + unpaid.id).get("state").asString())
                 .isEqualTo("ORDER_CANCELED");
         assertOnHand(wine, 9);
@@ -191,12 +191,12 @@ class FailoverIT {
         operator.repairAll();
         operator.resolveDataLosses();
 
-        assertEnded(cancelled, CANCELLED_MAIL);
+        assertEnded(cancelled, CANCELLED_EMAIL);
         assertKept(refundedTwice, PRICE);
         assertKept(refundedOnce, PRICE - 1_000);
-        assertEnded(paid, CANCELLED_MAIL, REFUNDED_MAIL);
-        assertEnded(unpaid, CANCELLED_MAIL);
-        assertEnded(won, CANCELLED_MAIL);
+        assertEnded(paid, CANCELLED_EMAIL, REFUNDED_EMAIL);
+        assertEnded(unpaid, CANCELLED_EMAIL);
+        assertEnded(won, CANCELLED_EMAIL);
         assertOnHand(wine, 18);
         assertThat(MALL.client().get("/api/coupons", claimant.accessToken()).body().get("content"))
                 .hasSize(1);
@@ -222,7 +222,7 @@ class FailoverIT {
         var products = replicaOf(List.of("products"));
         var withoutStock = buy(wine, 1);
         request(cancelled.customer, cancelled.path("/cancellation"), Map.of()).expect(200, 202);
-        assertEnded(cancelled, CANCELLED_MAIL, REFUNDED_MAIL);
+        assertEnded(cancelled, CANCELLED_EMAIL, REFUNDED_EMAIL);
         var release = offers.release("Moments", released, 5);
         soon().until(() ->
                 operator.get("/api/sales/" + release).get("status").asString().equals("OPEN"));
@@ -255,8 +255,8 @@ class FailoverIT {
                                     .body())
                     .isNotEmpty();
         }
-        assertEnded(cancelled, CANCELLED_MAIL, REFUNDED_MAIL);
-        assertEnded(lost, CANCELLED_MAIL, REFUNDED_MAIL);
+        assertEnded(cancelled, CANCELLED_EMAIL, REFUNDED_EMAIL);
+        assertEnded(lost, CANCELLED_EMAIL, REFUNDED_EMAIL);
         assertOnHand(wine, 16);
         assertThat(operator.repairsOf(release)).contains("REPEAT_ALLOTMENT");
         assertNoDeadLetters(withOldSaga, withoutSaga, withoutStock, cancelled, lost);
@@ -278,7 +278,7 @@ class FailoverIT {
 
             assertStaysUntilTheAuditHoldsIt(cancelled, other);
             operator.repairAll();
-            assertEnded(cancelled, CANCELLED_MAIL);
+            assertEnded(cancelled, CANCELLED_EMAIL);
             assertOnHand(wine, 4);
         }
     }
@@ -303,7 +303,7 @@ class FailoverIT {
                 assertThat(MallDatabases.run("products", "select version from shop_settings"))
                         .containsExactly(settings.get("version").toString()));
         operator.repairAll();
-        assertEnded(cancelled, CANCELLED_MAIL);
+        assertEnded(cancelled, CANCELLED_EMAIL);
         assertOnHand(wine, 4);
     }
 
@@ -327,7 +327,7 @@ class FailoverIT {
 
     private void cancel(Placed order) {
         request(order.customer, order.path("/cancellation"), Map.of()).expect(200, 202);
-        assertEnded(order, CANCELLED_MAIL, REFUNDED_MAIL);
+        assertEnded(order, CANCELLED_EMAIL, REFUNDED_EMAIL);
     }
 
     /// @return the new version of the settings
@@ -376,7 +376,7 @@ class FailoverIT {
                 200,
                 202);
         awaitStatus(order, "PREPARING");
-        assertTold(order, PAID_MAIL);
+        assertTold(order, PAID_EMAIL);
         return order;
     }
 
@@ -440,14 +440,14 @@ class FailoverIT {
         assertThat(found.has("hold")).as("a hold in %s", found).isFalse();
         assertThat(found.get("total").asLong()).isEqualTo(paid);
         assertThat(moneyOf(order)).isEqualTo(paid);
-        assertTold(order, PAID_MAIL);
+        assertTold(order, PAID_EMAIL);
     }
 
-    private void assertEnded(Placed order, String... mails) {
+    private void assertEnded(Placed order, String... emails) {
         awaitStatus(order, "CANCELLED");
         soon().untilAsserted(() -> assertThat(moneyOf(order)).isZero());
-        for (var mail : mails) {
-            assertTold(order, mail);
+        for (var email : emails) {
+            assertTold(order, email);
         }
     }
 

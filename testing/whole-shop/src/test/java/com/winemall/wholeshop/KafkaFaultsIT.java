@@ -117,13 +117,13 @@ class KafkaFaultsIT {
                 .contains(
                         "PUBLISH_USER_FOR_ALL",
                         "PUBLISH_DELETION",
-                        "WRITE_MISSING_MAILS_FOR_ALL",
+                        "WRITE_MISSING_EMAILS_FOR_ALL",
                         "PUBLISH_OUTCOME",
                         "SEND_OFFERS",
                         "CORRECT_GRADE_FOR_ALL",
                         "CORRECT_SHIPMENT",
                         "CORRECT_PACK_SIZE");
-        assertThat(mailsOf(collecting))
+        assertThat(emailsOf(collecting))
                 .containsOnly("ORDER_PAID", "ORDER_READY", "PICKUP_REMINDER");
         assertTold(wealthy, "ORDER_PAID", "BECAME_VIP");
         assertTold(moving, "ALLOCATION_OFFERED");
@@ -156,7 +156,7 @@ class KafkaFaultsIT {
         assertThat(
                         MallDatabases.run(
                                 "notifications",
-                                "select facts ->> 'total' from mail where cause = '%s' and kind = 'ORDER_PAID'",
+                                "select facts ->> 'total' from email where cause = '%s' and kind = 'ORDER_PAID'",
                                 shipped))
                 .as("what was paid, without the later refunds")
                 .containsExactly(String.valueOf(2 * OfferClient.PRICE));
@@ -218,8 +218,8 @@ class KafkaFaultsIT {
                                 customers.stream().map(Customer::email),
                                 Stream.of(leaving.email(), cellar))
                         .toList();
-        var mails = mailsToOrAbout(recipients, "Replayed");
-        assertThat(mails).isNotEmpty();
+        var emails = emailsToOrAbout(recipients, "Replayed");
+        assertThat(emails).isNotEmpty();
 
         // Copies are new records, so the consumers answer them. Their effects have keys, though.
         kafka.sendAgain(kafka.recordsFrom(start));
@@ -228,10 +228,10 @@ class KafkaFaultsIT {
         assertThat(withoutAnswers(rowsWith(words)))
                 .containsExactlyInAnyOrderElementsOf(withoutAnswers(rows));
 
-        // This is what the retention of mails does one day, and it takes their keys away.
+        // This is what the retention of emails does one day, and it takes their keys away.
         MallDatabases.run(
                 "notifications",
-                "delete from mail where customer_id = '%s' and kind in ('PAYMENT_REQUEST', 'CONSENT_GIVEN')",
+                "delete from email where customer_id = '%s' and kind in ('PAYMENT_REQUEST', 'CONSENT_GIVEN')",
                 buyer.id());
         rows = rowsWith(words);
         var ends = kafka.ends();
@@ -247,7 +247,7 @@ class KafkaFaultsIT {
                         rows.stream().filter(row -> !row.contains(cellar)).toList());
         assertThat(kafka.recordsFrom(ends))
                 .allMatch(record -> record.topic().equals("order.settings"));
-        assertThat(mailsToOrAbout(recipients, "Replayed")).isEqualTo(mails);
+        assertThat(emailsToOrAbout(recipients, "Replayed")).isEqualTo(emails);
         MALL.auditHolds();
         assertMoneySince(before, 102 * OfferClient.PRICE, OfferClient.PRICE + 2 * REFUND);
     }
@@ -420,14 +420,14 @@ class KafkaFaultsIT {
                 .toList();
     }
 
-    /// Waits until no message and no mail is on its way.
+    /// Waits until no message and no email is on its way.
     private void awaitQuiet() {
         kafka.awaitRead(_ -> true);
         eventually()
                 .until(() ->
                         MallDatabases.run(
                                         "notifications",
-                                        "select id from mail where status = 'SENDING' or status = 'PENDING' and due_at < now()")
+                                        "select id from email where status = 'SENDING' or status = 'PENDING' and due_at < now()")
                                 .isEmpty());
         kafka.awaitRead(_ -> true);
     }
@@ -464,32 +464,32 @@ class KafkaFaultsIT {
                 .toList();
     }
 
-    /// Leaves out the mails of earlier tests, whose requests to pay and reminders still arrive.
-    private static List<MailboxClient.Mail> mailsToOrAbout(
+    /// Leaves out the emails of earlier tests, whose requests to pay and reminders still arrive.
+    private static List<MailboxClient.Email> emailsToOrAbout(
             List<String> recipients, String wineName) {
         return MAILBOX.newest(1_000).stream()
-                .filter(mail -> recipients.contains(mail.to()) || mail.text().contains(wineName))
+                .filter(email -> recipients.contains(email.to()) || email.text().contains(wineName))
                 .toList();
     }
 
-    private static List<String> mailsOf(Customer customer) {
+    private static List<String> emailsOf(Customer customer) {
         return MallDatabases.run(
                 "notifications",
-                "select kind from mail where customer_id = '%s' and kind <> 'PAYMENT_REMINDER'",
+                "select kind from email where customer_id = '%s' and kind <> 'PAYMENT_REMINDER'",
                 customer.id());
     }
 
-    /// Checks that the customer has exactly these mails, and that they have arrived. Only a request
+    /// Checks that the customer has exactly these emails, and that they have arrived. Only a request
     /// to pay may have been withdrawn, because the payment came first.
     private static void assertTold(Customer customer, String... kinds) {
         eventually(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)
                 .untilAsserted(() -> {
-                    assertThat(mailsOf(customer)).containsExactlyInAnyOrder(kinds);
+                    assertThat(emailsOf(customer)).containsExactlyInAnyOrder(kinds);
                     var withdrawn =
                             MallDatabases.run(
                                     "notifications",
-                                    "select id from mail where customer_id = '%s' and kind = 'PAYMENT_REQUEST' and status = 'WITHDRAWN'",
+                                    "select id from email where customer_id = '%s' and kind = 'PAYMENT_REQUEST' and status = 'WITHDRAWN'",
                                     customer.id());
                     assertThat(MAILBOX.to(customer.email()))
                             .hasSize(kinds.length - withdrawn.size());

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /// Kills parts of the mall (SIGKILL) during 500 orders or 200 payments, and starts them again.
-/// Every order has to end as expected, the audit to hold, and no customer to get a mail twice or a
+/// Every order has to end as expected, the audit to hold, and no customer to get an email twice or a
 /// wrong charge.
 ///
 /// Groups of parts are killed during orders, one group after the other, and the one process during
@@ -57,8 +57,8 @@ abstract class KillsUnderLoad {
     private static final int TO_PAY_EACH = 4;
     private static final int PAID_BEFORE_A_KILL = 60;
 
-    /// More mails than one test causes.
-    private static final int MAILS_MAX = 5 * CUSTOMERS * ORDERS_EACH;
+    /// More emails than one test causes.
+    private static final int EMAILS_MAX = 5 * CUSTOMERS * ORDERS_EACH;
 
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
 
@@ -77,7 +77,7 @@ abstract class KillsUnderLoad {
 
     @ParameterizedTest
     @MethodSource("victimsOfOrders")
-    void every_order_ends_and_no_mail_is_sent_twice_when_parts_are_killed(
+    void every_order_ends_and_no_email_is_sent_twice_when_parts_are_killed(
             List<List<String>> victims) {
         var crowd = Crowd.gather();
         MAILBOX.empty();
@@ -106,7 +106,7 @@ abstract class KillsUnderLoad {
                     makePaymentRequestsDue();
                     assertThat(untold(orders.keySet())).isEmpty();
                 });
-        assertThat(mailsPerOrder(orders.keySet()).values()).allMatch(mails -> mails == 1);
+        assertThat(emailsPerOrder(orders.keySet()).values()).allMatch(emails -> emails == 1);
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
@@ -210,29 +210,29 @@ abstract class KillsUnderLoad {
         MallDatabases.run(
                 "notifications",
                 """
-                update mail set due_at = now()
+                update email set due_at = now()
                 where kind = 'PAYMENT_REQUEST' and status = 'PENDING' and due_at > now()
                 """);
     }
 
-    /// Orders whose customers got no mail. A mail that is IN_DOUBT does not count: its instance was
+    /// Orders whose customers got no email. An email that is IN_DOUBT does not count: its instance was
     /// killed during the call to SES, which may have sent it.
     private static Map<String, String> untold(Set<String> orders) {
-        var told = mailsPerOrder(orders).keySet();
+        var told = emailsPerOrder(orders).keySet();
         Map<String, String> untold = new HashMap<>();
         for (var order : orders) {
             if (told.contains(order)) {
                 continue;
             }
-            var mails = mailsAbout(order);
-            if (mails.stream().noneMatch(mail -> status(mail).equals("IN_DOUBT"))) {
-                untold.put(order, mails.isEmpty() ? "no mail was written" : mails.toString());
+            var emails = emailsAbout(order);
+            if (emails.stream().noneMatch(email -> status(email).equals("IN_DOUBT"))) {
+                untold.put(order, emails.isEmpty() ? "no email was written" : emails.toString());
             }
         }
         return untold;
     }
 
-    private static List<JsonNode> mailsAbout(String order) {
+    private static List<JsonNode> emailsAbout(String order) {
         return mall.get("/api/notifications?orderId=" + order, admin)
                 .expect(200)
                 .body()
@@ -241,18 +241,18 @@ abstract class KillsUnderLoad {
                 .toList();
     }
 
-    private static Map<String, Long> mailsPerOrder(Set<String> orders) {
-        Map<String, Long> mails = new HashMap<>();
-        for (var mail : MAILBOX.newest(MAILS_MAX)) {
+    private static Map<String, Long> emailsPerOrder(Set<String> orders) {
+        Map<String, Long> emails = new HashMap<>();
+        for (var email : MAILBOX.newest(EMAILS_MAX)) {
             orders.stream()
-                    .filter(order -> mail.text().contains(order))
-                    .forEach(order -> mails.merge(order, 1L, Long::sum));
+                    .filter(order -> email.text().contains(order))
+                    .forEach(order -> emails.merge(order, 1L, Long::sum));
         }
-        return mails;
+        return emails;
     }
 
-    private static String status(JsonNode orderOrMail) {
-        return orderOrMail.get("status").asString();
+    private static String status(JsonNode orderOrEmail) {
+        return orderOrEmail.get("status").asString();
     }
 
     /// What a customer orders.

@@ -109,8 +109,8 @@ class ReleaseIT {
         eventually(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(mailbox.newest(100))
-                                .filteredOn(mail -> mail.text().contains("The pallet fell."))
-                                .extracting(mail -> mail.to())
+                                .filteredOn(email -> email.text().contains("The pallet fell."))
+                                .extracting(email -> email.to())
                                 .contains(first.email(), waitlisted.email()));
         MALL.auditHolds();
     }

@@ -139,12 +139,12 @@ final class ShopCalls {
                                 .isEqualTo(Collections.nCopies(count, "REFUNDED")));
     }
 
-    void awaitMail(Customer customer, String text) {
+    void awaitEmail(Customer customer, String text) {
         var mailbox = new MailboxClient(Addresses.MAILBOX);
         withoutErrors()
                 .untilAsserted(() ->
                         assertThat(mailbox.to(customer.email()))
-                                .anyMatch(mail -> mail.text().contains(text)));
+                                .anyMatch(email -> email.text().contains(text)));
     }
 
     void awaitStock(String wine, int onHand) {

@@ -142,7 +142,7 @@ class UpdateIT {
         var more = Map.of("promoCode", coupon, "fulfilment", ShopCalls.DELIVERY);
         var sent = shop.pay(customer, shop.order(customer, offers.wine("Stage", 1), 1, more));
         shop.ship(sent);
-        shop.awaitMail(customer, ShopCalls.TRACKING_NUMBER);
+        shop.awaitEmail(customer, ShopCalls.TRACKING_NUMBER);
         assertThat(shop.get(sent + "/timeline")).as(stage).isNotEmpty();
 
         eventually().untilAsserted(() -> assertThat(shop.brokenRules()).as(stage).isEmpty());

@@ -17,7 +17,7 @@ record YearOfOrders(String order, String customer, String release) {
     static final int ORDERS = 100_000;
     static final int CUSTOMERS = 30_000;
 
-    /// Has orders, mails and entries.
+    /// Has orders, emails and entries.
     static final String CALLER = "01800000-0000-7000-8000-000000012345";
 
     static final String PHONE = "010-0001-2345";
@@ -43,7 +43,7 @@ record YearOfOrders(String order, String customer, String release) {
                 Map.of());
         copy(
                 "notifications",
-                "mail",
+                "email",
                 "cause = '%s' and status = 'SENT'".formatted(order),
                 ORDERS,
                 Map.of("id", "md5(id::text || n)::uuid"));

@@ -65,9 +65,9 @@ class YearOfOrdersIT {
                     "/console/packing?status=DELIVERED",
                     "/console/packing?status=DELIVERED&q=T12345",
                     "/console/packing?status=CANCELLED",
-                    "/console/mails?status=SENT",
-                    "/console/mails?status=SUPPRESSED",
-                    "/console/mails?q=customer12345@example.com");
+                    "/console/emails?status=SENT",
+                    "/console/emails?status=SUPPRESSED",
+                    "/console/emails?q=customer12345@example.com");
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();
 
@@ -110,7 +110,7 @@ class YearOfOrdersIT {
                 .until(() ->
                         YearOfOrders.exists(
                                 "notifications",
-                                "mail where cause = '%s' and kind = 'ORDER_PAID' and status = 'SENT'"
+                                "email where cause = '%s' and kind = 'ORDER_PAID' and status = 'SENT'"
                                         .formatted(order)));
         new YearOfOrders(order, customer.id(), release).fill();
         var allocation =

@@ -1,7 +1,7 @@
 package com.winemall.user.account;
 
 import com.winemall.contracts.Language;
-import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.ValidEmailAddress;
 import com.winemall.user.users.PersonName;
 import com.winemall.user.users.ShopLanguage;
 import jakarta.validation.constraints.NotNull;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param proof the ALTCHA proof-of-work payload, after a `PROOF_REQUIRED` response
 /// @param marketing whether the customer opted in to marketing emails
 public record GuestSignUp(
-        @NotNull @MailAddress String email,
+        @NotNull @ValidEmailAddress String email,
         @NotNull @PersonName String name,
         @NotNull @ShopLanguage Language locale,
         @Nullable @Size(max = 1_000) String proof,

@@ -29,7 +29,7 @@ import org.springframework.validation.annotation.Validated;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Makes each sign-up cost some computing time, with the challenges of
-/// [ALTCHA](https://altcha.org). A challenge is signed for one e-mail address, and its solution
+/// [ALTCHA](https://altcha.org). A challenge is signed for one email address, and its solution
 /// opens one account. Otherwise that account could be deleted and opened again for free.
 @Component
 class ProofOfWorkService implements RetentionPolicyProvider {

@@ -47,7 +47,7 @@ public class SignUpWithoutPasswordHandler {
     }
 
     /// An address that the provider has confirmed claims the imported account that has it, as the
-    /// link in a mail would.
+    /// link in an email would.
     ///
     /// @param confirmed false if the address must be confirmed by email
     /// @param marketing true if the person consents; false leaves an imported consent as it is

@@ -21,7 +21,7 @@ import com.winemall.user.users.MarketingChoice;
 import com.winemall.user.users.DeleteAccountHandler;
 import com.winemall.user.users.EmailAddress;
 import com.winemall.user.users.EmailTakenException;
-import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.ValidEmailAddress;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserNotFoundException;
 import com.winemall.user.users.UserRepository;
@@ -331,7 +331,7 @@ class UserController {
     /// @param proof the ALTCHA proof-of-work payload, after a `PROOF_REQUIRED` response
     /// @param marketing whether the user opted in to marketing emails
     record SignUp(
-            @NotNull @MailAddress String email,
+            @NotNull @ValidEmailAddress String email,
             @NotNull @PasswordLength Secret password,
             @NotNull @PersonName String name,
             @Nullable @ShopLanguage Language locale,

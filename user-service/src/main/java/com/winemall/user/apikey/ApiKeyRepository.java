@@ -34,7 +34,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class ApiKeyRepository {
 
-    /// A key that is older has outlasted the mail about its creation, and a till may depend on it.
+    /// A key that is older has outlasted the email about its creation, and a till may depend on it.
     private static final Duration RECENT = Duration.ofDays(7);
 
     private static final String COLUMNS =

@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// Gives and withdraws the consent to marketing that article 50 of Korea's Network Act demands,
 /// and keeps its history. notification-service learns of each decision from the user's event, and
-/// confirms it by a mail.
+/// confirms it by an email.
 @Component
 @Transactional
 public class MarketingConsentService {

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// A user's own decisions about marketing: in the account, and by the link in a mail.
+/// A user's own decisions about marketing: in the account, and by the link in an email.
 @RestController
 class MarketingController {
 
@@ -63,7 +63,7 @@ class MarketingController {
         return user.profile();
     }
 
-    /// Only leads to a page that asks, because virus scanners open the links in mails.
+    /// Only leads to a page that asks, because virus scanners open the links in emails.
     ///
     /// @param token the token from the emailed link
     @Operation(
@@ -80,7 +80,7 @@ class MarketingController {
                 .build();
     }
 
-    /// Mail programs send this request with one click, without a login (RFC 8058). Repeating it
+    /// Email programs send this request with one click, without a login (RFC 8058). Repeating it
     /// changes nothing.
     ///
     /// @param token the token from the emailed link

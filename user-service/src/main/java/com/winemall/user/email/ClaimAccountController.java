@@ -7,7 +7,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.ValidEmailAddress;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserRepository;
 import com.winemall.user.users.PersonName;
@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets customers whom the merchant has imported claim their accounts, by a link in a mail.
+/// Lets customers whom the merchant has imported claim their accounts, by a link in an email.
 @RestController
 @RequestMapping("/api/auth/account-claims")
 class ClaimAccountController {
@@ -128,7 +128,7 @@ class ClaimAccountController {
     ///
     /// @param email the email address
     /// @param customerId the customer ID
-    record ClaimLinkRequest(@Nullable @MailAddress String email, @Nullable UUID customerId) {}
+    record ClaimLinkRequest(@Nullable @ValidEmailAddress String email, @Nullable UUID customerId) {}
 
     /// A request to look up an imported account by its claim token.
     ///

@@ -56,19 +56,19 @@ public class ClaimAccountHandler {
     ///
     /// @return false if no link was sent, because the limit of links is reached
     public boolean sendLink(User user, AskedBy askedBy) {
-        return requestMail(user, askedBy, false);
+        return requestEmail(user, askedBy, false);
     }
 
-    /// Sends the link as one of many, in a mail that waits for more urgent ones.
+    /// Sends the link as one of many, in an email that waits for more urgent ones.
     ///
     /// @param user the user, which must be locked and unclaimed
     /// @return false if no link was sent, because the user has a valid one from staff
     public boolean inviteWithGroup(User user) {
         return !tokens.hasLinkFromStaff(user.id(), Purpose.CLAIM_ACCOUNT)
-                && requestMail(user, AskedBy.STAFF, true);
+                && requestEmail(user, AskedBy.STAFF, true);
     }
 
-    private boolean requestMail(User user, AskedBy askedBy, boolean toGroup) {
+    private boolean requestEmail(User user, AskedBy askedBy, boolean toGroup) {
         var request =
                 tokens.create(
                                 user.id(),

@@ -8,7 +8,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLaterException;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.ValidEmailAddress;
 import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.session.SessionRepository;
@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Changes and confirms a user's e-mail address.
+/// Changes and confirms a user's email address.
 @Tag(name = "User")
 @RestController
 @RequestMapping("/api/users")
@@ -121,7 +121,7 @@ class ConfirmEmailController {
     /// @param password the current password; omitted by a passwordless user with an unconfirmed
     ///   address
     record ChangeEmail(
-            @NotNull @MailAddress String email,
+            @NotNull @ValidEmailAddress String email,
             @Nullable @PasswordLength(min = 1) Secret password) {}
 
     /// A request to confirm an email address.

@@ -8,7 +8,7 @@ import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.users.AccountDeletedException;
 import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.EmailLockRepository;
+import com.winemall.user.users.EmailAddressLockRepository;
 import com.winemall.user.users.EmailTakenException;
 import com.winemall.user.users.FormerMailboxRepository;
 import com.winemall.user.users.FreshLoginRequiredException;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Confirms e-mail addresses by a link in a mail. A new address replaces the old one only once it
+/// Confirms email addresses by a link in an email. A new address replaces the old one only once it
 /// is confirmed.
 @Component
 @Transactional
@@ -35,7 +35,7 @@ public class ConfirmEmailHandler {
     private static final Logger log = LoggerFactory.getLogger(ConfirmEmailHandler.class);
 
     private final UserRepository users;
-    private final EmailLockRepository emailLocks;
+    private final EmailAddressLockRepository emailLocks;
     private final PasswordVerifier verifier;
     private final EmailTokenRepository tokens;
     private final MailboxQuota quota;
@@ -46,7 +46,7 @@ public class ConfirmEmailHandler {
 
     ConfirmEmailHandler(
             UserRepository users,
-            EmailLockRepository emailLocks,
+            EmailAddressLockRepository emailLocks,
             PasswordVerifier verifier,
             EmailTokenRepository tokens,
             MailboxQuota quota,

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Tokens for links in mails. Owning the token proves access to the mailbox.
+/// Tokens for links in emails. Owning the token proves access to the mailbox.
 @Component
 public class EmailTokenRepository implements RetentionPolicyProvider {
 
@@ -36,7 +36,7 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Only links that are mailed count. So a user who is refused has several valid links in the
+    /// Only links that are emailed count. So a user who is refused has several valid links in the
     /// mailbox, regardless of who requested them.
     ///
     /// @param mailboxQuota a callback that takes the link from the [MailboxQuota], if that applies

@@ -7,7 +7,7 @@ import com.winemall.user.staff.AccountRecovery;
 import org.springframework.stereotype.Component;
 
 /// Replaces a password, and ends every other way into the account: its logins, its passkeys and the
-/// links in its mails. A stranger who knew the old password may have any of them.
+/// links in its emails. A stranger who knew the old password may have any of them.
 @Component
 public class PasswordChangeService {
 

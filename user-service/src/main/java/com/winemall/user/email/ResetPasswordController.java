@@ -8,7 +8,7 @@ import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.users.AccountDeletedException;
 import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.ValidEmailAddress;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Sets a new password for users who have forgotten theirs, by a link in a mail.
+/// Sets a new password for users who have forgotten theirs, by a link in an email.
 @RestController
 @RequestMapping("/api/auth/password-resets")
 class ResetPasswordController {
@@ -130,7 +130,7 @@ class ResetPasswordController {
     /// A request for a password reset link.
     ///
     /// @param email the email address
-    record Forgotten(@NotNull @MailAddress String email) {}
+    record Forgotten(@NotNull @ValidEmailAddress String email) {}
 
     /// A request to reset a password.
     ///

@@ -12,7 +12,7 @@ enum ConsentAnswer {
     /// A cross means "no" in Korea, and ticks a box elsewhere. It counts as a refusal both in a
     /// column of consents and in a column of those who have unsubscribed.
     CROSS("x × ✕ ✗"),
-    /// The customer has left the list, or the program has stopped mailing the address.
+    /// The customer has left the list, or the program has stopped emailing the address.
     UNSUBSCRIBED(
             "unsubscribed unsubscribe unsub optout optedout cleaned bounced complained"
                     + " suppressed 거부 수신거부 수신안함"),

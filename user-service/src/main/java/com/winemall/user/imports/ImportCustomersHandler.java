@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Gives each customer of a file an account, or completes the one that exists. It sends no mail.
+/// Gives each customer of a file an account, or completes the one that exists. It sends no email.
 ///
 /// Each batch is a transaction of its own, so that logins wait for no long lock. An import that is
 /// interrupted can be repeated, because a row that has been imported changes nothing.
@@ -174,7 +174,7 @@ class ImportCustomersHandler {
             return former.contains(row.email()) ? Remark.LEFT : null;
         }
 
-        /// The account is named by its address until the row gives it a name. Mails do not greet a
+        /// The account is named by its address until the row gives it a name. Emails do not greet a
         /// customer by such a name.
         private User newAccount(CustomerRow row) {
             var address = row.email().value();

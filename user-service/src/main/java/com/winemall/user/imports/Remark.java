@@ -3,7 +3,7 @@ package com.winemall.user.imports;
 /// Why a row of a file was left out, or was imported only in part. A refusal of marketing counts
 /// even if its row is left out.
 enum Remark {
-    /// The row has no valid e-mail address.
+    /// The row has no valid email address.
     NO_ADDRESS(true),
     /// The row is merged into the earlier one with the same address.
     REPEATED(false),

@@ -6,7 +6,7 @@ import com.winemall.user.account.GuestSignUp;
 import com.winemall.user.account.SignUpWithoutPasswordHandler;
 import com.winemall.user.email.LoginLinkHandler;
 import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.ValidEmailAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.PermitAll;
@@ -104,7 +104,7 @@ class GuestController {
     /// A request for a login link.
     ///
     /// @param email the email address
-    record LoginLinkRequest(@NotNull @MailAddress String email) {}
+    record LoginLinkRequest(@NotNull @ValidEmailAddress String email) {}
 
     /// A request to log in with a link.
     ///

@@ -7,7 +7,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.login.ProviderLinkRepository.ProviderLink;
 import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.ValidEmailAddress;
 import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.users.PersonName;
 import com.winemall.user.users.ShopLanguage;
@@ -287,7 +287,7 @@ class ProviderController {
     /// @param locale the preferred language
     /// @param marketing whether the user opted in to marketing emails
     record ProviderSignUp(
-            @NotNull @MailAddress String email,
+            @NotNull @ValidEmailAddress String email,
             @NotNull @PersonName String name,
             @NotNull @ShopLanguage Language locale,
             @Nullable Boolean marketing) {}

@@ -14,7 +14,7 @@ record LoginSettings(@DefaultValue Map<String, ProviderSettings> providers) {
     /// @param issuer the issuer URL, which has the discovery document under
     ///   `/.well-known/openid-configuration`
     /// @param name the login button label
-    /// @param trustEmail whether the provider's `email_verified` replaces our confirmation mail
+    /// @param trustEmail whether the provider's `email_verified` replaces our confirmation email
     /// @param adminKey the Kakao app's admin key, used to unlink users
     record ProviderSettings(
             @Nullable String clientId,

@@ -218,15 +218,15 @@ public final class OidcClient {
     private Identity identityOf(OidcUser user, @Nullable OAuth2RefreshToken refreshToken) {
         var subject = requireNonNull(user.getIdToken().getSubject());
         var info = user.getUserInfo();
-        StandardClaimAccessor mail =
+        StandardClaimAccessor email =
                 info != null && info.getEmail() != null ? info : user.getIdToken();
         return new Identity(
                 provider.id(),
                 provider.issuer(),
                 subject,
                 user.getFullName() == null ? user.getNickName() : user.getFullName(),
-                mail.getEmail(),
-                provider.trustEmail() && Boolean.TRUE.equals(mail.getEmailVerified()),
+                email.getEmail(),
+                provider.trustEmail() && Boolean.TRUE.equals(email.getEmailVerified()),
                 refreshToken == null ? null : unlinker.seal(subject, refreshToken.getTokenValue()));
     }
 }

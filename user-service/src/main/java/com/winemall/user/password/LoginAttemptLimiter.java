@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Slows down password guessing. Failures are counted for an e-mail address and a client together,
+/// Slows down password guessing. Failures are counted for an email address and a client together,
 /// so that an attacker elsewhere does not lock the owner out. From the fifth failure in a row on,
 /// that client has to wait before its next attempt, twice as long each time.
 ///

@@ -11,7 +11,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.tokens.Role;
 import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.MailAddress;
+import com.winemall.user.users.ValidEmailAddress;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.staff.StaffMember.Status;
@@ -148,7 +148,7 @@ class StaffController {
     ///
     /// @param email the email address
     /// @param role the role to grant
-    record Invitation(@NotNull @MailAddress String email, @NotNull Role role) {}
+    record Invitation(@NotNull @ValidEmailAddress String email, @NotNull Role role) {}
 
     /// A request to accept a staff invitation.
     ///

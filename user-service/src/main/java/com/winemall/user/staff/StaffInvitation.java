@@ -22,7 +22,7 @@ public final class StaffInvitation extends EntityWithAssignedId<UUID> {
     @Enumerated(EnumType.STRING)
     private Role role;
 
-    /// The token itself is only in the mail.
+    /// The token itself is only in the email.
     private byte[] tokenHash;
 
     private UUID invitedBy;

@@ -80,7 +80,7 @@ class StaffRoleService {
         this.clock = clock;
     }
 
-    /// Invites a user by a link in a mail. Users who have a role already get the other one at
+    /// Invites a user by a link in an email. Users who have a role already get the other one at
     /// once.
     ///
     /// @param unknownPasswordHash the placeholder password hash for a new account, if the address

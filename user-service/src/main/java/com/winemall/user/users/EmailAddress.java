@@ -3,7 +3,7 @@ package com.winemall.user.users;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// An e-mail address as the user wrote it. It must be ASCII, as Amazon SES requires.
+/// An email address as the user wrote it. It must be ASCII, as Amazon SES requires.
 public record EmailAddress(String value) {
 
     private static final int LENGTH_MAX = 254;
@@ -18,7 +18,7 @@ public record EmailAddress(String value) {
 
     public EmailAddress {
         if (!isValid(value)) {
-            throw new IllegalArgumentException("not an e-mail address");
+            throw new IllegalArgumentException("not an email address");
         }
     }
 
@@ -49,6 +49,6 @@ public record EmailAddress(String value) {
 
     @Override
     public String toString() {
-        return "(e-mail address)";
+        return "(email address)";
     }
 }

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.postgresql.util.PSQLException;
 import org.springframework.dao.DuplicateKeyException;
 
-/// Another user has the e-mail address, or has confirmed the same mailbox.
+/// Another user has the email address, or has confirmed the same mailbox.
 public final class EmailTakenException extends ProblemException {
 
     private static final long serialVersionUID = 1;

@@ -8,21 +8,21 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds users and publishes their registration. [EmailLockRepository] decides between two
+/// Adds users and publishes their registration. [EmailAddressLockRepository] decides between two
 /// sign-ups with the same email address.
 @Component
 @Transactional
 public class RegisterUsersHandler {
 
     private final UserRepository users;
-    private final EmailLockRepository emailLocks;
+    private final EmailAddressLockRepository emailLocks;
     private final UserEventPublisher events;
     private final IdGenerator ids;
     private final Clock clock;
 
     RegisterUsersHandler(
             UserRepository users,
-            EmailLockRepository emailLocks,
+            EmailAddressLockRepository emailLocks,
             UserEventPublisher events,
             IdGenerator ids,
             Clock clock) {

@@ -107,7 +107,7 @@ public final class User extends EntityWithAssignedId<UUID> {
     private @Nullable String consentStatedBy;
     private @Nullable Instant consentStatedAt;
 
-    /// It is made with the first decision and never changes, so that links in old mails work.
+    /// It is made with the first decision and never changes, so that links in old emails work.
     private @Nullable String unsubscribeToken;
 
     /// Hibernate increments it when it flushes a change. Consumers of this user's events ignore
@@ -291,7 +291,7 @@ public final class User extends EntityWithAssignedId<UUID> {
     }
 
     /// Leaves out a decision that a stranger may have made with this address. It also leaves out
-    /// that of the age check, because a mail would confirm it as the user's own wish.
+    /// that of the age check, because an email would confirm it as the user's own wish.
     public AccountState accountState() {
         var choice = marketing();
         var decision =

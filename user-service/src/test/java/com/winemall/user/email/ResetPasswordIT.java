@@ -38,7 +38,7 @@ class ResetPasswordIT {
     }
 
     @Test
-    void the_link_of_the_mail_sets_a_new_password_and_ends_all_logins() {
+    void the_link_of_the_email_sets_a_new_password_and_ends_all_logins() {
         var user = api.aUser();
         for (int i = 0; i < 5; i++) {
             api.login(user.email(), "forgotten");
@@ -57,7 +57,7 @@ class ResetPasswordIT {
     }
 
     @Test
-    void an_unknown_address_gets_the_same_response_and_no_mail(@Autowired JdbcClient jdbc) {
+    void an_unknown_address_gets_the_same_response_and_no_email(@Autowired JdbcClient jdbc) {
         var address = Api.anAddress();
 
         var known = api.post("/api/auth/password-resets", Map.of("email", api.aUser().email()));

@@ -89,7 +89,7 @@ class VipIT {
     }
 
     @Test
-    void the_audit_expects_the_mail_to_a_vip_for_thirty_days_of_the_services_clock(
+    void the_audit_expects_the_email_to_a_vip_for_thirty_days_of_the_services_clock(
             @Autowired TestClock clock) {
         clock.advance(Duration.ofDays(40));
         var user = api.aUser();

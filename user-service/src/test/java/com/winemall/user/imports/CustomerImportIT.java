@@ -312,7 +312,7 @@ class CustomerImportIT {
     }
 
     @Test
-    void a_recorded_statement_lets_285_subscribers_from_shopify_be_mailed_and_undoes_no_refusal() {
+    void a_recorded_statement_lets_285_subscribers_from_shopify_be_emailed_and_undoes_no_refusal() {
         var file =
                 IntStream.range(0, 300)
                         .mapToObj(i ->

@@ -180,7 +180,7 @@ class TwoFactorIT {
     }
 
     @Test
-    void the_first_administrator_can_set_it_up_without_a_mail() {
+    void the_first_administrator_can_set_it_up_without_an_email() {
         var answer =
                 api.post(
                         OWN,

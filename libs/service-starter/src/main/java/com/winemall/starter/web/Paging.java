@@ -50,7 +50,7 @@ public record Paging(
 
     /// Returns a query that counts rows up to [#countLimit].
     ///
-    /// @param rows SQL such as `from mail where status = :status`. End it with the list's `order
+    /// @param rows SQL such as `from email where status = :status`. End it with the list's `order
     ///   by` to make PostgreSQL count along the list's index instead of scanning the table.
     public String countQuery(String rows) {
         return "select count(*) from (select " + rows + " limit " + countLimit() + ") as counted";

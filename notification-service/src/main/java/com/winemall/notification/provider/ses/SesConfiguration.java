@@ -1,6 +1,6 @@
 package com.winemall.notification.provider.ses;
 
-import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Providers;
@@ -21,7 +21,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.services.sesv2.SesV2Client;
 
-/// Sends mails through SES, or through the simulator that has the same API.
+/// Sends emails through SES, or through the simulator that has the same API.
 @Configuration(proxyBeanMethods = false)
 @Conditional(SesConfiguration.IsChosen.class)
 class SesConfiguration {
@@ -34,17 +34,17 @@ class SesConfiguration {
 
     @Bean
     EmailGateway sesEmailGateway(
-            SesV2Client ses, SesSettings settings, MailSettings mails, CurrentSettings shop) {
-        return new SesEmailGateway(ses, settings, mails, shop);
+            SesV2Client ses, SesSettings settings, EmailSettings emails, CurrentSettings shop) {
+        return new SesEmailGateway(ses, settings, emails, shop);
     }
 
     /// The SDK's retries are turned off, because they would also repeat a request whose answer was
-    /// lost. A mail is retried from its row instead.
+    /// lost. An email is retried from its row instead.
     @Bean
-    SesV2Client ses(SesSettings settings, MailSettings mails, Environment environment) {
-        boolean isSimulator = Providers.of(environment).mail() == Providers.Mail.SIMULATOR;
+    SesV2Client ses(SesSettings settings, EmailSettings emails, Environment environment) {
+        boolean isSimulator = Providers.of(environment).email() == Providers.Email.SIMULATOR;
         settings.checkEndpoint(isSimulator);
-        // By default the JDK keeps only five idle connections to a host, so most mails would need a
+        // By default the JDK keeps only five idle connections to a host, so most emails would need a
         // new TLS handshake.
         System.setProperty("http.maxConnections", "256");
         var builder =
@@ -55,11 +55,11 @@ class SesConfiguration {
                                 Transmission.observed(
                                         UrlConnectionHttpClient.builder()
                                                 .connectionTimeout(CONNECT_TIMEOUT)
-                                                .socketTimeout(mails.sendTimeout())
+                                                .socketTimeout(emails.sendTimeout())
                                                 .build()))
                         .overrideConfiguration(client ->
                                 client.retryStrategy(DefaultRetryStrategy.doNotRetry())
-                                        .apiCallTimeout(mails.sendTimeout()));
+                                        .apiCallTimeout(emails.sendTimeout()));
         if (settings.endpoint() != null) {
             builder.endpointOverride(settings.endpoint());
         }
@@ -78,7 +78,7 @@ class SesConfiguration {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return switch (Providers.of(context.getEnvironment()).mail()) {
+            return switch (Providers.of(context.getEnvironment()).email()) {
                 case SES, SIMULATOR -> true;
                 case SMTP, NONE -> false;
             };

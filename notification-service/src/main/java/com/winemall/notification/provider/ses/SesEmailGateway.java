@@ -1,7 +1,7 @@
 package com.winemall.notification.provider.ses;
 
-import com.winemall.notification.mail.MailSettings;
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.FromAddress;
 import com.winemall.notification.provider.SendResult;
@@ -37,15 +37,15 @@ class SesEmailGateway implements EmailGateway {
     private final CurrentSettings shop;
 
     SesEmailGateway(
-            SesV2Client ses, SesSettings settings, MailSettings mails, CurrentSettings shop) {
+            SesV2Client ses, SesSettings settings, EmailSettings emails, CurrentSettings shop) {
         this.ses = ses;
         this.settings = settings;
-        this.from = new FromAddress(mails, shop);
+        this.from = new FromAddress(emails, shop);
         this.shop = shop;
     }
 
     @Override
-    public SendResult send(Email email) {
+    public SendResult send(RenderedEmail email) {
         var transmission = new Transmission();
         try {
             var response = transmission.observe(() -> ses.sendEmail(request(email)));
@@ -53,7 +53,7 @@ class SesEmailGateway implements EmailGateway {
         } catch (MessageRejectedException | BadRequestException e) {
             return new SendResult.Failed(reason(e, email));
         } catch (SesV2Exception e) {
-            // Other errors concern the account or are temporary, so the mail itself may succeed
+            // Other errors concern the account or are temporary, so the email itself may succeed
             // later.
             return new SendResult.Postponed(reason(e, email));
         } catch (SdkException e) {
@@ -63,8 +63,8 @@ class SesEmailGateway implements EmailGateway {
         }
     }
 
-    private SendEmailRequest request(Email email) {
-        var mailId = email.mail().toString();
+    private SendEmailRequest request(RenderedEmail email) {
+        var emailId = email.id().toString();
         var body = Body.builder().text(utf8(email.text())).html(utf8(email.html())).build();
         var message =
                 Message.builder().subject(utf8(email.subject())).body(body).headers(headers(email));
@@ -76,13 +76,13 @@ class SesEmailGateway implements EmailGateway {
                 .replyToAddresses(Stream.ofNullable(shop.get().merchant().email()).toList())
                 .destination(Destination.builder().toAddresses(email.to()).build())
                 .content(EmailContent.builder().simple(message.build()).build())
-                .emailTags(tag("mail-id", mailId), tag("kind", email.kind().name()))
+                .emailTags(tag("email-id", emailId), tag("kind", email.kind().name()))
                 .configurationSetName(settings.configurationSet())
                 .build();
     }
 
-    /// SES would otherwise put the bytes into the mail as 7-bit text, which destroys a PDF.
-    private static List<Attachment> attachments(Email email) {
+    /// SES would otherwise put the bytes into the email as 7-bit text, which destroys a PDF.
+    private static List<Attachment> attachments(RenderedEmail email) {
         return email.attachments().stream()
                 .map(it ->
                         Attachment.builder()
@@ -99,7 +99,7 @@ class SesEmailGateway implements EmailGateway {
                 .toList();
     }
 
-    private static List<MessageHeader> headers(Email email) {
+    private static List<MessageHeader> headers(RenderedEmail email) {
         return email.headers().entrySet().stream()
                 .map(it -> header(it.getKey(), it.getValue()))
                 .toList();
@@ -117,7 +117,7 @@ class SesEmailGateway implements EmailGateway {
         return Content.builder().data(text).charset(UTF_8).build();
     }
 
-    private static String reason(SdkException e, Email email) {
+    private static String reason(SdkException e, RenderedEmail email) {
         var message =
                 e instanceof SesV2Exception answer && answer.awsErrorDetails() != null
                         ? answer.awsErrorDetails().errorCode()

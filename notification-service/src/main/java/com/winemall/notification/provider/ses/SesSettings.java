@@ -14,7 +14,7 @@ import org.springframework.validation.annotation.Validated;
 /// @param configurationSet the SES configuration set that reports deliveries, bounces and
 ///   complaints
 @Validated
-@ConfigurationProperties("winemall.mail.ses")
+@ConfigurationProperties("winemall.email.ses")
 record SesSettings(
         @Nullable URI endpoint,
         @NotBlank String region,
@@ -25,26 +25,26 @@ record SesSettings(
     SesSettings {
         if ((accessKey == null) != (secretKey == null)) {
             throw new IllegalArgumentException(
-                    "winemall.mail.ses.access-key and secret-key have to be set together");
+                    "winemall.email.ses.access-key and secret-key have to be set together");
         }
     }
 
-    /// Keeps a real shop from sending its mails to the simulator, and a trial from sending them to
+    /// Keeps a real shop from sending its emails to the simulator, and a trial from sending them to
     /// Amazon. Amazon's endpoints all use HTTPS.
     ///
     /// @throws InvalidSettingException if the endpoint does not fit the provider
     void checkEndpoint(boolean isSimulator) {
         if (isSimulator && endpoint == null) {
             throw new InvalidSettingException(
-                    "winemall.mail.ses.endpoint",
+                    "winemall.email.ses.endpoint",
                     "is not set",
                     "Set it to the simulator's address");
         }
         if (!isSimulator && endpoint != null && !"https".equals(endpoint.getScheme())) {
             throw new InvalidSettingException(
-                    "winemall.mail.ses.endpoint",
+                    "winemall.email.ses.endpoint",
                     "does not use HTTPS, so it is not one of Amazon's",
-                    "Remove it, or set " + Providers.MAIL + "=SIMULATOR to try the shop out");
+                    "Remove it, or set " + Providers.EMAIL + "=SIMULATOR to try the shop out");
         }
     }
 }

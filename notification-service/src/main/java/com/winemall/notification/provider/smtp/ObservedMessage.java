@@ -31,7 +31,7 @@ final class ObservedMessage extends MimeMessage {
             throws IOException, MessagingException {
         super.writeTo(out, ignoredHeaders);
         if (!state.compareAndSet(State.INCOMPLETE, State.COMPLETE)) {
-            throw new IOException("the mail was withdrawn while it was written");
+            throw new IOException("the email was withdrawn while it was written");
         }
     }
 

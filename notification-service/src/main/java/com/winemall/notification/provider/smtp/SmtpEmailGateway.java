@@ -3,9 +3,9 @@ package com.winemall.notification.provider.smtp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.partitioningBy;
 
-import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.provider.Attachment;
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.FromAddress;
 import com.winemall.notification.provider.SendResult;
@@ -35,13 +35,13 @@ import org.springframework.mail.MailSendException;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.stereotype.Component;
 
-/// Sends each mail over a connection of its own.
+/// Sends each email over a connection of its own.
 ///
-/// A server takes a mail over only at the dot that ends its text (RFC 5321, section 4.1.1.4). A
-/// mail that fails before that dot was certainly not sent. After the dot, it is in doubt until the
+/// A server takes an email over only at the dot that ends its text (RFC 5321, section 4.1.1.4). A
+/// email that fails before that dot was certainly not sent. After the dot, it is in doubt until the
 /// server has answered.
 @Component
-@ConditionalOnProperty(name = Providers.MAIL, havingValue = "SMTP")
+@ConditionalOnProperty(name = Providers.EMAIL, havingValue = "SMTP")
 class SmtpEmailGateway implements EmailGateway {
 
     private final FromAddress from;
@@ -54,14 +54,14 @@ class SmtpEmailGateway implements EmailGateway {
     /// @throws InvalidSettingException if a setting is missing or not safe
     SmtpEmailGateway(
             SmtpSettings settings,
-            MailSettings mails,
+            EmailSettings emails,
             CurrentSettings shop,
             SslBundles bundles,
             IdGenerator ids) {
-        this.from = new FromAddress(mails, shop);
+        this.from = new FromAddress(emails, shop);
         this.shop = shop;
         this.domain = from.address().substring(from.address().lastIndexOf('@') + 1);
-        this.timeout = mails.sendTimeout();
+        this.timeout = emails.sendTimeout();
         this.ids = ids;
         configure(settings, bundles);
     }
@@ -88,14 +88,14 @@ class SmtpEmailGateway implements EmailGateway {
         // Otherwise the greeting would name the container, after a lookup that can take seconds.
         properties.put("mail.smtp.localhost", domain);
         properties.put("mail.from", from.address());
-        // Once the mail is accepted, a server that is slow to say goodbye must not put it in doubt.
+        // Once the email is accepted, a server that is slow to say goodbye must not put it in doubt.
         properties.put("mail.smtp.quitwait", "false");
     }
 
     /// Jakarta Mail's timeouts apply to each read, not to the whole dialogue. So the dialogue runs
     /// on a virtual thread, whose socket is closed if the thread is interrupted at the deadline.
     @Override
-    public SendResult send(Email email) {
+    public SendResult send(RenderedEmail email) {
         var message = new ObservedMessage(sender.getSession());
         var dialogue = new FutureTask<>(() -> transmit(email, message));
         Thread.ofVirtual().name("smtp").start(dialogue);
@@ -105,7 +105,7 @@ class SmtpEmailGateway implements EmailGateway {
             return unsent(email, message, e);
         } catch (TimeoutException _) {
             return unanswered(
-                    message, "the mail server did not answer within " + timeout.toMillis() + " ms");
+                    message, "the email server did not answer within " + timeout.toMillis() + " ms");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return unanswered(message, "the service was stopped");
@@ -114,13 +114,13 @@ class SmtpEmailGateway implements EmailGateway {
         }
     }
 
-    private SendResult transmit(Email email, ObservedMessage message) throws MessagingException {
+    private SendResult transmit(RenderedEmail email, ObservedMessage message) throws MessagingException {
         try {
             message.setRecipient(Message.RecipientType.TO, new InternetAddress(email.to(), true));
         } catch (AddressException e) {
             return new SendResult.Failed(email.reason("invalid address: " + e.getMessage()));
         }
-        // A mail that an operator sends again gets a new id, because mailboxes drop duplicates.
+        // An email that an operator sends again gets a new id, because mailboxes drop duplicates.
         var messageId = "<" + ids.next() + "@" + domain + ">";
         message.setHeader("Message-ID", messageId);
         compose(email, message);
@@ -128,7 +128,7 @@ class SmtpEmailGateway implements EmailGateway {
             sender.send(message);
         } catch (MailSendException e) {
             var failure = e.getFailedMessages().get(message);
-            // Without a failure, the mail was accepted, and only closing the connection went wrong.
+            // Without a failure, the email was accepted, and only closing the connection went wrong.
             if (failure != null) {
                 return unsent(email, message, failure);
             }
@@ -136,7 +136,7 @@ class SmtpEmailGateway implements EmailGateway {
         return new SendResult.Sent(messageId);
     }
 
-    private void compose(Email email, ObservedMessage message) throws MessagingException {
+    private void compose(RenderedEmail email, ObservedMessage message) throws MessagingException {
         message.setFrom(from.withName());
         var replyTo = shop.get().merchant().email();
         if (replyTo != null) {
@@ -188,7 +188,7 @@ class SmtpEmailGateway implements EmailGateway {
         return part;
     }
 
-    private static SendResult unsent(Email email, ObservedMessage message, Exception failure) {
+    private static SendResult unsent(RenderedEmail email, ObservedMessage message, Exception failure) {
         return SmtpRefusal.of(failure)
                 .map(refusal -> refusal.result(email))
                 .orElseGet(() -> unanswered(message, email.reason(describe(failure))));

@@ -1,6 +1,6 @@
 package com.winemall.notification.provider.smtp;
 
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import java.util.Objects;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
-/// A reply with which a server has refused a mail, so that the mail was certainly not sent.
+/// A reply with which a server has refused an email, so that the email was certainly not sent.
 ///
 /// @param code the SMTP reply code, from 400 to 599
 /// @param reply the whole reply, beginning with its code
@@ -17,7 +17,7 @@ record SmtpRefusal(Step step, int code, String reply) {
 
     /// The command that was refused.
     enum Step {
-        /// `MAIL FROM` or `DATA`, which say nothing about this mail in particular.
+        /// `MAIL FROM` or `DATA`, which say nothing about this email in particular.
         SENDER,
         /// `RCPT TO`.
         RECIPIENT,
@@ -67,9 +67,9 @@ record SmtpRefusal(Step step, int code, String reply) {
     }
 
     /// Many servers refuse the shop's login or its sender's address only when they get the
-    /// recipient. Such a mail is retried, as after an error of an SES account. Taking the refusal
+    /// recipient. Such an email is retried, as after an error of an SES account. Taking the refusal
     /// for a bounce would suppress the address of every customer.
-    SendResult result(Email email) {
+    SendResult result(RenderedEmail email) {
         var reason = email.reason(reply);
         if (code < 500 || step == Step.SENDER) {
             return new SendResult.Postponed(reason);

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param username the SMTP username; empty if the server needs no login
 /// @param sslBundle the name of one of Spring's SSL bundles, for a server whose CA the JVM does not
 ///   know
-@ConfigurationProperties("winemall.mail.smtp")
+@ConfigurationProperties("winemall.email.smtp")
 record SmtpSettings(
         @Nullable String host,
         @DefaultValue("587") int port,
@@ -41,20 +41,20 @@ record SmtpSettings(
 
     String requireHost() {
         return InvalidSettingException.require(
-                "winemall.mail.smtp.host", host, "Set it to the name of your mail server");
+                "winemall.email.smtp.host", host, "Set it to the name of your email server");
     }
 
     /// @throws InvalidSettingException if it is missing, or would be sent unencrypted
     String requirePassword() {
         if (security == Security.NONE) {
             throw new InvalidSettingException(
-                    "winemall.mail.smtp.security",
+                    "winemall.email.smtp.security",
                     "is NONE, so the password would be sent unencrypted",
-                    "Use STARTTLS or TLS, or remove winemall.mail.smtp.username");
+                    "Use STARTTLS or TLS, or remove winemall.email.smtp.username");
         }
         return InvalidSettingException.require(
-                "winemall.mail.smtp.password",
+                "winemall.email.smtp.password",
                 Secret.valueOf(password),
-                "Set it, or remove winemall.mail.smtp.username");
+                "Set it, or remove winemall.email.smtp.username");
     }
 }

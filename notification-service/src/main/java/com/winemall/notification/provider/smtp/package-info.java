@@ -1,4 +1,4 @@
-/// Sends mails to an SMTP server, with Spring's mail sender.
+/// Sends emails to an SMTP server, with Spring's email sender.
 @NullMarked
 package com.winemall.notification.provider.smtp;
 

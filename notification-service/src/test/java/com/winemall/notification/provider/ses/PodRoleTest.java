@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.winemall.notification.content.MailKind;
-import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.TestSettings;
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.TestSettings;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.Providers;
 import com.winemall.test.ScriptedServer;
@@ -32,10 +32,10 @@ import org.springframework.mock.env.MockEnvironment;
 @Tag("slow")
 class PodRoleTest {
 
-    private static final Email EMAIL =
-            new Email(
-                    new MailId(UUID.randomUUID()),
-                    MailKind.PAYMENT_REQUEST,
+    private static final RenderedEmail EMAIL =
+            new RenderedEmail(
+                    new EmailId(UUID.randomUUID()),
+                    EmailKind.PAYMENT_REQUEST,
                     "jane@example.com",
                     "subject",
                     "text",
@@ -53,7 +53,7 @@ class PodRoleTest {
         assumeTrue(System.getenv("AWS_ACCESS_KEY_ID") == null, "an access key comes before a role");
         var token = Files.writeString(files.resolve("token"), "token-of-the-pod");
         pod.put("aws.webIdentityTokenFile", token.toString());
-        pod.put("aws.roleArn", "arn:aws:iam::123456789012:role/mails");
+        pod.put("aws.roleArn", "arn:aws:iam::123456789012:role/emails");
         pod.put("aws.region", "eu-west-3");
         pod.put("aws.endpointUrl", ses.uri().toString());
         pod.put("aws.endpointUrlSts", sts.url());
@@ -72,7 +72,7 @@ class PodRoleTest {
     }
 
     @Test
-    void the_role_is_assumed_for_the_first_mail_and_then_kept() {
+    void the_role_is_assumed_for_the_first_email_and_then_kept() {
         grantRole();
         var gateway = gateway();
         assertThat(sts.requests()).isEmpty();
@@ -80,19 +80,19 @@ class PodRoleTest {
         gateway.send(EMAIL);
         gateway.send(EMAIL);
 
-        assertThat(ses.mailsTo(EMAIL.to()))
+        assertThat(ses.emailsTo(EMAIL.to()))
                 .hasSize(2)
-                .allMatch(mail -> mail.authorization().contains("Credential=key-of-the-role/"));
+                .allMatch(email -> email.authorization().contains("Credential=key-of-the-role/"));
         assertThat(sts.requests()).hasSize(1);
         assertThat(sts.requests().getFirst().body())
                 .contains(
                         "Action=AssumeRoleWithWebIdentity",
                         "WebIdentityToken=token-of-the-pod",
-                        "role%2Fmails");
+                        "role%2Femails");
     }
 
     @Test
-    void a_mail_is_postponed_while_the_role_is_refused() {
+    void an_email_is_postponed_while_the_role_is_refused() {
         sts.answer(
                 "POST /",
                 403,
@@ -114,7 +114,7 @@ class PodRoleTest {
                 <AssumeRoleWithWebIdentityResponse>
                   <AssumeRoleWithWebIdentityResult>
                     <AssumedRoleUser>
-                      <Arn>arn:aws:sts::123456789012:assumed-role/mails/pod</Arn>
+                      <Arn>arn:aws:sts::123456789012:assumed-role/emails/pod</Arn>
                     </AssumedRoleUser>
                     <Credentials>
                       <AccessKeyId>key-of-the-role</AccessKeyId>
@@ -130,9 +130,9 @@ class PodRoleTest {
 
     private static SesEmailGateway gateway() {
         var settings = new SesSettings(null, "eu-west-3", null, null, null);
-        var mails = TestSettings.with(Map.of());
-        var environment = new MockEnvironment().withProperty(Providers.MAIL, "SES");
-        var client = new SesConfiguration().ses(settings, mails, environment);
-        return new SesEmailGateway(client, settings, mails, () -> TestSettings.KOREAN_SHOP);
+        var emails = TestSettings.with(Map.of());
+        var environment = new MockEnvironment().withProperty(Providers.EMAIL, "SES");
+        var client = new SesConfiguration().ses(settings, emails, environment);
+        return new SesEmailGateway(client, settings, emails, () -> TestSettings.KOREAN_SHOP);
     }
 }

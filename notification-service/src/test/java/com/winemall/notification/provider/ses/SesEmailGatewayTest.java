@@ -3,11 +3,11 @@ package com.winemall.notification.provider.ses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.notification.content.MailKind;
-import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.Attachment;
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.provider.ses.SesServer.Answer;
 import com.winemall.settings.Providers;
@@ -28,10 +28,10 @@ import tools.jackson.databind.json.JsonMapper;
 class SesEmailGatewayTest {
 
     private static final String ADDRESS = "jane@example.com";
-    private static final Email EMAIL =
-            new Email(
-                    new MailId(UUID.fromString("0190f5b2-0000-7000-8000-000000000001")),
-                    MailKind.PAYMENT_REQUEST,
+    private static final RenderedEmail EMAIL =
+            new RenderedEmail(
+                    new EmailId(UUID.fromString("0190f5b2-0000-7000-8000-000000000001")),
+                    EmailKind.PAYMENT_REQUEST,
                     ADDRESS,
                     "주문이 접수되었습니다",
                     "안녕하세요",
@@ -48,7 +48,7 @@ class SesEmailGatewayTest {
     }
 
     @Test
-    void a_mail_is_sent_as_it_was_rendered() {
+    void an_email_is_sent_as_it_was_rendered() {
         var result = gateway(server.uri(), "10s").send(EMAIL);
 
         assertThat(result).isEqualTo(new SendResult.Sent("ses-1"));
@@ -69,16 +69,16 @@ class SesEmailGatewayTest {
                     assertThat(body.at("/Content/Simple/Headers").toString())
                             .isEqualTo(
                                     """
-                                    [{"Name":"X-WineMall-Mail-Id",\
+                                    [{"Name":"X-WineMall-Email-Id",\
                                     "Value":"0190f5b2-0000-7000-8000-000000000001"}]\
                                     """);
                     assertThat(body.at("/EmailTags").toString())
                             .isEqualTo(
                                     """
-                                    [{"Name":"mail-id","Value":"0190f5b2-0000-7000-8000-000000000001"},\
+                                    [{"Name":"email-id","Value":"0190f5b2-0000-7000-8000-000000000001"},\
                                     {"Name":"kind","Value":"PAYMENT_REQUEST"}]\
                                     """);
-                    assertThat(body.at("/ConfigurationSetName").asString()).isEqualTo("mails");
+                    assertThat(body.at("/ConfigurationSetName").asString()).isEqualTo("emails");
                 });
     }
 
@@ -105,11 +105,11 @@ class SesEmailGatewayTest {
     }
 
     @Test
-    void a_mail_with_an_unsubscribe_link_has_its_headers() {
+    void an_email_with_an_unsubscribe_link_has_its_headers() {
         var email =
-                new Email(
-                        EMAIL.mail(),
-                        MailKind.RESTOCK,
+                new RenderedEmail(
+                        EMAIL.id(),
+                        EmailKind.RESTOCK,
                         ADDRESS,
                         "subject",
                         "text",
@@ -128,7 +128,7 @@ class SesEmailGatewayTest {
                                 .toString())
                 .isEqualTo(
                         """
-                        [{"Name":"X-WineMall-Mail-Id",\
+                        [{"Name":"X-WineMall-Email-Id",\
                         "Value":"0190f5b2-0000-7000-8000-000000000001"},\
                         {"Name":"List-Unsubscribe",\
                         "Value":"<https://shop.winemall.test/unsubscribe?token=a-b_c>"},\
@@ -138,7 +138,7 @@ class SesEmailGatewayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"MessageRejected", "BadRequestException"})
-    void errors_about_the_mail_are_final(String type) {
+    void errors_about_the_email_are_final(String type) {
         server.plan(ADDRESS, new Answer.Fail(400, type, "Address Jane@Example.com is on fire"));
 
         var result = gateway(server.uri(), "10s").send(EMAIL);
@@ -155,7 +155,7 @@ class SesEmailGatewayTest {
         "400, LimitExceededException",
         "400, SendingPausedException",
         "400, AccountSuspendedException",
-        "400, MailFromDomainNotVerifiedException",
+        "400, EmailFromDomainNotVerifiedException",
         "403, ExpiredTokenException",
         "404, NotFoundException",
         "500, InternalServiceErrorException",
@@ -198,7 +198,7 @@ class SesEmailGatewayTest {
     }
 
     @Test
-    void a_mail_is_postponed_while_ses_is_down() {
+    void an_email_is_postponed_while_ses_is_down() {
         server.close();
 
         var result = gateway(server.uri(), "10s").send(EMAIL);
@@ -207,7 +207,7 @@ class SesEmailGatewayTest {
     }
 
     @Test
-    void a_mail_is_postponed_if_the_connection_fails() {
+    void an_email_is_postponed_if_the_connection_fails() {
         // A server of plain HTTP does not answer a TLS handshake.
         var uri = URI.create(server.uri().toString().replace("http:", "https:"));
 
@@ -231,7 +231,7 @@ class SesEmailGatewayTest {
     @Test
     void incomplete_credentials_are_refused() {
         assertThatThrownBy(() -> new SesSettings(null, "ap-northeast-2", "key", null, null))
-                .hasMessage("winemall.mail.ses.access-key and secret-key have to be set together");
+                .hasMessage("winemall.email.ses.access-key and secret-key have to be set together");
     }
 
     @Test
@@ -243,7 +243,7 @@ class SesEmailGatewayTest {
         assertThatThrownBy(() ->
                         new SesConfiguration()
                                 .ses(settings, TestSettings.with(Map.of()), choosing("SES")))
-                .hasMessageStartingWith("winemall.mail.ses.endpoint does not use HTTPS");
+                .hasMessageStartingWith("winemall.email.ses.endpoint does not use HTTPS");
     }
 
     @Test
@@ -251,17 +251,17 @@ class SesEmailGatewayTest {
         var settings = new SesSettings(null, "eu-west-3", null, null, null);
 
         assertThatThrownBy(() -> settings.checkEndpoint(true))
-                .hasMessage("winemall.mail.ses.endpoint is not set");
+                .hasMessage("winemall.email.ses.endpoint is not set");
     }
 
     private static MockEnvironment choosing(String provider) {
-        return new MockEnvironment().withProperty(Providers.MAIL, provider);
+        return new MockEnvironment().withProperty(Providers.EMAIL, provider);
     }
 
     private static SesEmailGateway gateway(URI endpoint, String sendTimeout) {
-        var settings = new SesSettings(endpoint, "ap-northeast-2", "key", "secret", "mails");
-        var mails = TestSettings.with(Map.of("send-timeout", sendTimeout));
-        SesV2Client client = new SesConfiguration().ses(settings, mails, choosing("SIMULATOR"));
-        return new SesEmailGateway(client, settings, mails, () -> TestSettings.KOREAN_SHOP);
+        var settings = new SesSettings(endpoint, "ap-northeast-2", "key", "secret", "emails");
+        var emails = TestSettings.with(Map.of("send-timeout", sendTimeout));
+        SesV2Client client = new SesConfiguration().ses(settings, emails, choosing("SIMULATOR"));
+        return new SesEmailGateway(client, settings, emails, () -> TestSettings.KOREAN_SHOP);
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Implements SES v2's `POST /v2/email/outbound-emails`. It accepts every mail, unless a test plans
+/// Implements SES v2's `POST /v2/email/outbound-emails`. It accepts every email, unless a test plans
 /// other answers for an address.
 public final class SesServer implements AutoCloseable {
 
@@ -58,8 +58,8 @@ public final class SesServer implements AutoCloseable {
         return requests.stream().filter(request -> request.to().equals(address)).toList();
     }
 
-    /// The accepted mails.
-    public List<Request> mailsTo(String address) {
+    /// The accepted emails.
+    public List<Request> emailsTo(String address) {
         return requestsTo(address).stream().filter(Request::accepted).toList();
     }
 
@@ -132,7 +132,7 @@ public final class SesServer implements AutoCloseable {
         record Drop() implements Answer {}
     }
 
-    /// A request to send a mail.
+    /// A request to send an email.
     public record Request(String to, JsonNode body, String authorization, boolean accepted) {
 
         public String from() {

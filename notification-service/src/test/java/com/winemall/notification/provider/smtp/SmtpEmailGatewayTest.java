@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.embedded.FreePorts;
-import com.winemall.notification.content.MailKind;
-import com.winemall.notification.mail.MailId;
-import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.TestSettings;
 import com.winemall.notification.provider.Attachment;
-import com.winemall.notification.provider.Email;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.provider.smtp.SmtpRefusal.Step;
 import com.winemall.notification.provider.smtp.SmtpSettings.Security;
@@ -41,12 +41,12 @@ import org.springframework.boot.ssl.SslBundle;
 @Tag("slow")
 class SmtpEmailGatewayTest {
 
-    private static final String BUNDLE = "mail";
+    private static final String BUNDLE = "email";
     private static final String PATIENT = "20s";
-    private static final Email EMAIL =
-            new Email(
-                    new MailId(UuidCreator.getTimeOrderedEpoch()),
-                    MailKind.RESTOCK,
+    private static final RenderedEmail EMAIL =
+            new RenderedEmail(
+                    new EmailId(UuidCreator.getTimeOrderedEpoch()),
+                    EmailKind.RESTOCK,
                     "author@example.com",
                     "와인이 다시 입고되었습니다",
                     "Château Test is back.\r\n.\r\n감사합니다",
@@ -65,7 +65,7 @@ class SmtpEmailGatewayTest {
     }
 
     @Test
-    void a_mail_arrives_after_starttls_and_a_login() throws MessagingException, IOException {
+    void an_email_arrives_after_starttls_and_a_login() throws MessagingException, IOException {
         server = withStartTls();
 
         var result =
@@ -73,21 +73,21 @@ class SmtpEmailGatewayTest {
                         .send(EMAIL);
 
         assertThat(server.received()).hasSize(1);
-        var mail = server.received().getFirst();
-        assertThat(result).isEqualTo(new SendResult.Sent(mail.getMessageID()));
-        assertThat(mail.getHeader("From", null)).isASCII().endsWith("<no-reply@winemall.test>");
-        assertThat(((InternetAddress) mail.getFrom()[0]).getPersonal()).isEqualTo("와인 가게");
-        assertThat(mail.getHeader("Reply-To")).containsExactly("shop@winemall.test");
-        assertThat(mail.getHeader("To")).containsExactly(EMAIL.to());
-        assertThat(mail.getSubject()).isEqualTo(EMAIL.subject());
-        assertThat(mail.getSentDate()).isNotNull();
-        assertThat(mail.getHeader("X-WineMall-Mail-Id")).containsExactly(EMAIL.mail().toString());
-        assertThat(mail.getHeader("List-Unsubscribe"))
+        var email = server.received().getFirst();
+        assertThat(result).isEqualTo(new SendResult.Sent(email.getMessageID()));
+        assertThat(email.getHeader("From", null)).isASCII().endsWith("<no-reply@winemall.test>");
+        assertThat(((InternetAddress) email.getFrom()[0]).getPersonal()).isEqualTo("와인 가게");
+        assertThat(email.getHeader("Reply-To")).containsExactly("shop@winemall.test");
+        assertThat(email.getHeader("To")).containsExactly(EMAIL.to());
+        assertThat(email.getSubject()).isEqualTo(EMAIL.subject());
+        assertThat(email.getSentDate()).isNotNull();
+        assertThat(email.getHeader("X-WineMall-Email-Id")).containsExactly(EMAIL.id().toString());
+        assertThat(email.getHeader("List-Unsubscribe"))
                 .containsExactly("<" + EMAIL.unsubscribe() + ">");
-        assertThat(mail.getHeader("List-Unsubscribe-Post"))
+        assertThat(email.getHeader("List-Unsubscribe-Post"))
                 .containsExactly("List-Unsubscribe=One-Click");
-        assertThat(mail.getContentType()).startsWith("multipart/alternative");
-        var parts = (Multipart) mail.getContent();
+        assertThat(email.getContentType()).startsWith("multipart/alternative");
+        var parts = (Multipart) email.getContent();
         assertThat(parts.getBodyPart(0).getContent()).isEqualTo(EMAIL.text());
         assertThat(parts.getBodyPart(1).getContentType()).startsWith("text/html");
         assertThat(parts.getBodyPart(1).getContent()).isEqualTo(EMAIL.html());
@@ -143,7 +143,7 @@ class SmtpEmailGatewayTest {
     }
 
     @Test
-    void a_mail_arrives_over_a_connection_that_is_encrypted_from_its_start() {
+    void an_email_arrives_over_a_connection_that_is_encrypted_from_its_start() {
         var sockets = certificate.createSslContext().getServerSocketFactory();
         server =
                 new SmtpServer(it ->
@@ -161,11 +161,11 @@ class SmtpEmailGatewayTest {
 
     @ParameterizedTest
     @CsvSource({
-        "localhost, wrong,                    mail, AuthenticationFailedException",
+        "localhost, wrong,                    email, AuthenticationFailedException",
         "localhost, the password of the shop, '',   certification path",
-        "127.0.0.1, the password of the shop, mail, 127.0.0.1"
+        "127.0.0.1, the password of the shop, email, 127.0.0.1"
     })
-    void a_mail_waits_if_the_password_is_wrong_or_the_certificate_is_not_valid(
+    void an_email_waits_if_the_password_is_wrong_or_the_certificate_is_not_valid(
             String host, String password, String bundle, String reason) {
         server = withStartTls();
 
@@ -191,7 +191,7 @@ class SmtpEmailGatewayTest {
     }
 
     @Test
-    void a_mail_waits_while_the_server_is_down() {
+    void an_email_waits_while_the_server_is_down() {
         var result = gateway(relay(FreePorts.one()), PATIENT).send(EMAIL);
 
         assertThat(result).isInstanceOf(SendResult.Postponed.class);
@@ -212,7 +212,7 @@ class SmtpEmailGatewayTest {
         "TEXT,      550, Message refused,                                        Failed",
         "TEXT,      550, 5.1.1 User unknown,                                     Bounced"
     })
-    void a_refusal_is_retried_unless_it_is_about_this_mail_or_its_recipient(
+    void a_refusal_is_retried_unless_it_is_about_this_email_or_its_recipient(
             Step step, int code, String text, String outcome) {
         server = new SmtpServer(it -> it);
         server.refuse(step, code, text);
@@ -226,7 +226,7 @@ class SmtpEmailGatewayTest {
     }
 
     @Test
-    void a_mail_is_in_doubt_if_the_server_has_its_text_and_does_not_answer()
+    void an_email_is_in_doubt_if_the_server_has_its_text_and_does_not_answer()
             throws InterruptedException {
         server = new SmtpServer(it -> it);
         server.keepSilent(Step.TEXT);
@@ -238,7 +238,7 @@ class SmtpEmailGatewayTest {
     }
 
     @Test
-    void a_mail_that_was_postponed_is_not_sent_when_the_server_answers_late()
+    void an_email_that_was_postponed_is_not_sent_when_the_server_answers_late()
             throws InterruptedException {
         server = new SmtpServer(it -> it);
         server.keepSilent(Step.RECIPIENT);
@@ -258,7 +258,7 @@ class SmtpEmailGatewayTest {
             assertThat(result)
                     .isEqualTo(
                             new SendResult.Postponed(
-                                    "the mail server did not answer within 100 ms"));
+                                    "the email server did not answer within 100 ms"));
         }
     }
 
@@ -269,7 +269,7 @@ class SmtpEmailGatewayTest {
                         "localhost", 25, Security.NONE, "shop", new Secret("password"), "");
 
         assertThatThrownBy(() -> gateway(settings, PATIENT))
-                .hasMessageStartingWith("winemall.mail.smtp.security is NONE");
+                .hasMessageStartingWith("winemall.email.smtp.security is NONE");
     }
 
     @Test

@@ -88,7 +88,7 @@ final class SmtpServer implements AutoCloseable {
         return server.getPortAllocated();
     }
 
-    /// The mails whose whole text has arrived, whatever the server has answered.
+    /// The emails whose whole text has arrived, whatever the server has answered.
     List<MimeMessage> received() {
         return List.copyOf(received);
     }

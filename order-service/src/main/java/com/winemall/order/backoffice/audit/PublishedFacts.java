@@ -10,13 +10,13 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class PublishedFacts {
 
-    /// The mails that the customer of each paid order must have. A mail about something that
+    /// The emails that the customer of each paid order must have. An email about something that
     /// happened more than 30 days ago would come too late, and is not expected. `RepublishRules`
     /// makes the event for each of these items.
     @Bean
-    AuditFacts dueMails() {
+    AuditFacts dueEmails() {
         return new AuditFacts(
-                "due-mails",
+                "due-emails",
                 """
                 select id, customer_order.updated_at as since, array(
                            select item from (

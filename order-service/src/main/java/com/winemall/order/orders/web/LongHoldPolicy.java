@@ -6,7 +6,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import org.springframework.stereotype.Component;
 
-/// Bottles are held for longer than the ordinary time to pay only for a confirmed e-mail address.
+/// Bottles are held for longer than the ordinary time to pay only for a confirmed email address.
 /// Accounts with invented addresses cost nothing, and a few of them could keep all bottles of a
 /// wine for days (ADR 87).
 @Component

@@ -36,7 +36,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// Changes the entries of ballots. Each change shares the lock that closing the list takes alone,
 /// so it is either in the list or refused.
 ///
-/// The mail about an entry goes into the outbox with the entry's commit. Its customer therefore has
+/// The email about an entry goes into the outbox with the entry's commit. Its customer therefore has
 /// a receipt, whatever happens to the row afterwards.
 @Component
 @Transactional
@@ -157,7 +157,7 @@ public class EnterBallotHandler {
                                 || earlier.contains(it.customerId()));
     }
 
-    /// A withdrawal is mailed, too, so that the last mail about an entry says what the list must
+    /// A withdrawal is emailed, too, so that the last email about an entry says what the list must
     /// have.
     public Optional<SaleRefusal> withdraw(SaleId offer, CustomerId customer) {
         var rules = lock(offer);
@@ -214,7 +214,7 @@ public class EnterBallotHandler {
         return refusal;
     }
 
-    /// An entry can change or be excluded more than once, and each time needs a mail of its own.
+    /// An entry can change or be excluded more than once, and each time needs an email of its own.
     private static long ticketOf(Instant now) {
         return ChronoUnit.MICROS.between(Instant.EPOCH, now);
     }

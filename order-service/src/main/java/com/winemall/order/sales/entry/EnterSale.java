@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param eligibility the customer attributes that determine the tier, if the release has tiers
 /// @param period the account can enter only releases that open within this period
-/// @param confirmedAt when the account's e-mail address was confirmed; null if the token does not
+/// @param confirmedAt when the account's email address was confirmed; null if the token does not
 ///   say
 /// @param mailbox the same for addresses that reach one mailbox; null if the token does not say
 /// @param quantities the units by the id of their item; there is at least one, and none is 0

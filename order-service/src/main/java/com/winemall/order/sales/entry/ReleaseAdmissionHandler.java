@@ -151,7 +151,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
                 now);
     }
 
-    /// A winner gets the lost order back as a cancelled one, and so a mail. If it was paid, the
+    /// A winner gets the lost order back as a cancelled one, and so an email. If it was paid, the
     /// comparison with the provider's ledger finds the money.
     @Override
     public void lost(List<Admission> admissions) {
@@ -171,7 +171,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
         }
     }
 
-    /// A customer who joins several waitlists at once gets one mail, about the best position.
+    /// A customer who joins several waitlists at once gets one email, about the best position.
     @Override
     public void joined(List<WaitlistPosition> people) {
         var now = clock.instant();
@@ -204,7 +204,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
     @Override
     public void unserved(List<Admission> admissions) {
         var now = clock.instant();
-        // The customers of a cancelled release get a mail about the cancellation instead. The
+        // The customers of a cancelled release get an email about the cancellation instead. The
         // release is read from the database, because the cache may not know of the cancellation
         // yet.
         var cancelled =
@@ -233,7 +233,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
         left(admissions);
     }
 
-    /// One mail covers all waitlists that end together, and then names no wine.
+    /// One email covers all waitlists that end together, and then names no wine.
     private WaitlistClosed closed(List<Admission> lines, Instant now) {
         var first = lines.getFirst();
         var release = releaseOf(first.itemKey());

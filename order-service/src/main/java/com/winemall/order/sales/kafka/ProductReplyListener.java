@@ -18,7 +18,7 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 
 /// Reads product-service's replies about allotments. The same topic also has its replies about more
-/// time to pay and the reports of short orders and of winners' mails, which are passed on to the
+/// time to pay and the reports of short orders and of winners' emails, which are passed on to the
 /// module of orders.
 @Component
 class ProductReplyListener implements PollListener<OrderReply> {

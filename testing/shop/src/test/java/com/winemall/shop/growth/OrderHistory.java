@@ -70,7 +70,7 @@ final class OrderHistory {
 
     void growTo(int orders) {
         wanted = orders;
-        List<Runnable> parts = List.of(this::addOrders, this::addMails, this::addOthers);
+        List<Runnable> parts = List.of(this::addOrders, this::addEmails, this::addOthers);
         parts.parallelStream().forEach(Runnable::run);
         stored = orders;
     }
@@ -195,7 +195,7 @@ final class OrderHistory {
                 Map.of("ticket", "n", "number", "n", "reference", COPY_ID, "untold_epoch", "null"));
     }
 
-    private void addMails() {
+    private void addEmails() {
         var service = "notification-service";
         var sent = "cause like '%s%%' and status = 'SENT'".formatted(originals.order().id());
         copy(
@@ -206,7 +206,7 @@ final class OrderHistory {
                 Map.of("email", EMAIL, "name", NAME));
         copy(
                 service,
-                "mail",
+                "email",
                 sent,
                 ALL,
                 Map.of(

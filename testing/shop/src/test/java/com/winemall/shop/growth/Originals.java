@@ -53,7 +53,7 @@ record Originals(Wine wine, Order order, String campaign, Sale release, Order sa
         merchant.post(
                 order.path() + "/shipment",
                 Map.of("carrier", "CJ", "trackingNumber", TRACKING_NUMBER));
-        order.customer().awaitMails("ORDER_PAID", "ORDER_SHIPPED");
+        order.customer().awaitEmails("ORDER_PAID", "ORDER_SHIPPED");
         merchant.post(order.path() + "/delivery", Map.of());
         merchant.post(
                 order.path() + "/refunds",

@@ -29,7 +29,7 @@ class AccessIT extends Journey {
         eventually()
                 .untilAsserted(() ->
                         assertThat(shop.mailbox().to(merchant.login().email()))
-                                .anyMatch(mail -> mail.text().contains(number)));
+                                .anyMatch(email -> email.text().contains(number)));
     }
 
     @Test

@@ -27,7 +27,7 @@ class AfterPayingIT extends Journey {
         var order = shop.newShopper().buy(merchant.addWine(1), 1);
 
         merchant.post(order.path() + "/readiness", Map.of());
-        order.customer().awaitMails("ORDER_READY");
+        order.customer().awaitEmails("ORDER_READY");
         var collection = Map.of("code", order.read().get("pickupCode"), "identityChecked", true);
         merchant.post(order.path() + "/collection", collection);
 
@@ -57,7 +57,7 @@ class AfterPayingIT extends Journey {
         merchant.post(order.path() + "/refunds", refund);
 
         awaitRefund(PRICE);
-        order.customer().awaitMails("ORDER_REFUNDED");
+        order.customer().awaitEmails("ORDER_REFUNDED");
         assertThat(order.status()).isEqualTo("PREPARING");
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
     }
@@ -72,7 +72,7 @@ class AfterPayingIT extends Journey {
                         .login()
                         .post(order.path() + "/withdrawals", wine.line(1))
                         .expect(201);
-        order.customer().awaitMails("WITHDRAWAL_CONFIRMED");
+        order.customer().awaitEmails("WITHDRAWAL_CONFIRMED");
         assertThat(refunded()).isZero();
         var id = withdrawal.body().get("id").asString();
         merchant.post("/api/withdrawals/" + id + "/receipt", Map.of("restock", true));
@@ -100,7 +100,7 @@ class AfterPayingIT extends Journey {
         merchant.post(
                 order.path() + "/shipment",
                 Map.of("carrier", "CJ", "trackingNumber", "600000000001"));
-        order.customer().awaitMails("ORDER_SHIPPED");
+        order.customer().awaitEmails("ORDER_SHIPPED");
         merchant.post(order.path() + "/delivery", Map.of());
         return order.awaitStatus("DELIVERED");
     }

@@ -40,7 +40,7 @@ class CouponsIT extends Journey {
 
         order.awaitStatus("CANCELLED").awaitReason("PROMO_CODE_REJECTED");
         assertThat(merchant.stockOf(wine)).isEqualTo(available(1));
-        shopper.awaitMails("ORDER_CANCELED");
+        shopper.awaitEmails("ORDER_CANCELED");
     }
 
     @Test
@@ -52,7 +52,7 @@ class CouponsIT extends Journey {
 
         shop.advanceClockTo(unpaid.paymentDueAt());
         unpaid.awaitStatus("TIMEOUT");
-        shopper.awaitMails("ORDER_TIMED_OUT");
+        shopper.awaitEmails("ORDER_TIMED_OUT");
         shopper.order(wine, 1, coupon).pay();
 
         assertThat(charged()).isEqualTo(PRICE - DISCOUNT);
@@ -68,7 +68,7 @@ class CouponsIT extends Journey {
         second.order(wine, 1, code).awaitReason("PROMO_CODE_REJECTED");
 
         shop.advanceClockTo(unpaid.paymentDueAt());
-        first.awaitMails("ORDER_TIMED_OUT");
+        first.awaitEmails("ORDER_TIMED_OUT");
         second.order(wine, 1, code).pay();
 
         assertThat(charged()).isEqualTo(PRICE - DISCOUNT);
@@ -103,7 +103,7 @@ class CouponsIT extends Journey {
 
         merchant.post("/api/coupon-campaigns/" + campaign + "/issues", Map.of("quantity", 1));
         var first = crowd.get(positions.indexOf(1));
-        first.awaitMails("COUPON_ARRIVED");
+        first.awaitEmails("COUPON_ARRIVED");
         assertThat(outcomeOf(first.claim(campaign))).isEqualTo("ASSIGNED");
         assertThat(outcomeOf(crowd.get(positions.indexOf(2)).claim(campaign))).isEqualTo("WAITLISTED");
     }

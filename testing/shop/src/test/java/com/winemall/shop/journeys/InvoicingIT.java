@@ -46,8 +46,8 @@ class InvoicingIT extends Journey {
 
         var number = jane.buy(wine, 1).awaitInvoices(1).findValuesAsString("number").getFirst();
 
-        jane.awaitMails("ORDER_PAID");
-        assertThat(jane.mails()).containsExactly("ORDER_PAID");
+        jane.awaitEmails("ORDER_PAID");
+        assertThat(jane.emails()).containsExactly("ORDER_PAID");
         assertThat(shop.mailbox().to(jane.login().email()).getFirst().text())
                 .contains("Your invoice " + number + " is attached");
     }

@@ -27,21 +27,21 @@ class OrderingIT extends Journey {
                 Map.of("email", email, "password", password, "name", "Jane Roe", "locale", "en");
 
         shop.gateway().post("/api/users", null, account).expect(201);
-        shop.awaitMails(email, "EMAIL_CONFIRMATION");
+        shop.awaitEmails(email, "EMAIL_CONFIRMATION");
         shop.confirmAddress(email);
         var jane = shop.shopper(email, password);
         jane.buy(wine, 2);
 
         assertThat(charged()).isEqualTo(2 * PRICE);
         assertThat(merchant.stockOf(wine)).isEqualTo(available(4));
-        jane.awaitMails("ORDER_PAID");
-        assertThat(jane.mails()).containsExactlyInAnyOrder("EMAIL_CONFIRMATION", "ORDER_PAID");
+        jane.awaitEmails("ORDER_PAID");
+        assertThat(jane.emails()).containsExactlyInAnyOrder("EMAIL_CONFIRMATION", "ORDER_PAID");
         assertThat(shop.mailbox().to(email).getFirst().text())
                 .contains("Domaine Exemple", "78,000");
     }
 
     @Test
-    void of_200_buyers_100_get_a_bottle_and_the_others_a_mail_when_unpaid_bottles_come_back() {
+    void of_200_buyers_100_get_a_bottle_and_the_others_an_email_when_unpaid_bottles_come_back() {
         var wine = merchant.addWine(100);
         var buyers = shop.newShoppers(200);
 
@@ -51,7 +51,7 @@ class OrderingIT extends Journey {
         var winners = byStatus.get("NOTPAYED");
         var losers = byStatus.get("STOCK_OUT").stream().map(Order::customer).toList();
         assertThat(winners).hasSize(100);
-        losers.forEach(loser -> loser.awaitMails("OUT_OF_STOCK"));
+        losers.forEach(loser -> loser.awaitEmails("OUT_OF_STOCK"));
 
         atOnce(winners.subList(0, 50), Order::pay);
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0).andHeld(50));
@@ -59,7 +59,7 @@ class OrderingIT extends Journey {
         shop.advanceClock(TIME_TO_PAY);
         winners.subList(50, 100).forEach(unpaid -> unpaid.awaitStatus("TIMEOUT"));
         merchant.awaitStock(wine, available(50));
-        losers.forEach(loser -> loser.awaitMails("RESTOCK"));
+        losers.forEach(loser -> loser.awaitEmails("RESTOCK"));
 
         atOnce(losers.subList(0, 50), loser -> loser.buy(wine, 1));
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
@@ -78,7 +78,7 @@ class OrderingIT extends Journey {
         shop.advanceClock(Duration.ofMinutes(1));
         order.awaitStatus("TIMEOUT").awaitReason("PAYMENT_TIMEOUT");
         merchant.awaitStock(wine, available(3));
-        order.customer().awaitMails("ORDER_TIMED_OUT");
+        order.customer().awaitEmails("ORDER_TIMED_OUT");
     }
 
     @Test

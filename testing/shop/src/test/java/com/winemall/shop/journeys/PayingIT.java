@@ -101,7 +101,7 @@ class PayingIT extends Journey {
                         PRICE);
         merchant.post(order.path() + "/money-entries", transfer);
 
-        order.awaitStatus("PREPARING").customer().awaitMails("ORDER_PAID");
+        order.awaitStatus("PREPARING").customer().awaitEmails("ORDER_PAID");
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
         assertThat(charged()).isZero();
     }
@@ -136,7 +136,7 @@ class PayingIT extends Journey {
                         .toList();
         merchant.post("/api/bank-transfers/confirmations", Map.of("transfers", shown));
 
-        inTime.awaitStatus("PREPARING").customer().awaitMails("ORDER_PAID");
+        inTime.awaitStatus("PREPARING").customer().awaitEmails("ORDER_PAID");
         eventually()
                 .untilAsserted(() ->
                         assertThat(
@@ -154,7 +154,7 @@ class PayingIT extends Journey {
         var order = orderToPayByTransfer(wine);
 
         shop.advanceClockTo(order.paymentDueAt().minus(Duration.ofHours(1)));
-        order.customer().awaitMails("OFFLINE_PAYMENT_REMINDER");
+        order.customer().awaitEmails("OFFLINE_PAYMENT_REMINDER");
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0).andHeld(1));
 
         shop.advanceClockTo(order.paymentDueAt());
@@ -172,9 +172,9 @@ class PayingIT extends Journey {
         merchant.post(
                 wrong.path() + "/money-entries",
                 Map.of("id", slip, "kind", "RECEIVED", "means", "TRANSFER", "amount", PRICE));
-        wrong.awaitStatus("PREPARING").customer().awaitMails("ORDER_PAID");
+        wrong.awaitStatus("PREPARING").customer().awaitEmails("ORDER_PAID");
         shop.advanceClockTo(right.paymentDueAt());
-        right.awaitStatus("TIMEOUT").customer().awaitMails("ORDER_TIMED_OUT");
+        right.awaitStatus("TIMEOUT").customer().awaitEmails("ORDER_TIMED_OUT");
         assertThat(sold(wine)).containsExactly(PRICE);
 
         merchant.login().delete(wrong.path() + "/money-entries/" + slip).expect(200);
@@ -182,10 +182,10 @@ class PayingIT extends Journey {
         assertThat(sold(wine)).isEmpty();
         eventually()
                 .untilAsserted(() ->
-                        assertThat(wrong.customer().mails())
+                        assertThat(wrong.customer().emails())
                                 .filteredOn("PAYMENT_INSTRUCTIONS"::equals)
                                 .hasSize(2));
-        assertOutdated(mailAbout(wrong, "ORDER_PAID"));
+        assertOutdated(emailAbout(wrong, "ORDER_PAID"));
         shop.assertAuditHolds();
 
         var late =
@@ -198,17 +198,17 @@ class PayingIT extends Journey {
         merchant.login().patch(wine.path(), Map.of("forSale", true)).expect(200);
         var id = merchant.post(right.path() + "/reinstatement", late).path("id").asString();
         new Order(right.customer(), id).awaitStatus("PREPARING");
-        right.customer().awaitMails("MONEY_RECORDED", "ORDER_PAID");
+        right.customer().awaitEmails("MONEY_RECORDED", "ORDER_PAID");
         assertThat(merchant.post(right.path() + "/reinstatement", late).path("id").asString())
                 .isEqualTo(id);
 
         shop.advanceClockTo(wrong.paymentDueAt().minus(Duration.ofHours(1)));
-        wrong.customer().awaitMails("OFFLINE_PAYMENT_REMINDER");
+        wrong.customer().awaitEmails("OFFLINE_PAYMENT_REMINDER");
         wrong.pay();
 
         eventually()
                 .untilAsserted(() ->
-                        assertThat(wrong.customer().mails())
+                        assertThat(wrong.customer().emails())
                                 .filteredOn("ORDER_PAID"::equals)
                                 .hasSize(2));
         assertThat(charged()).isEqualTo(PRICE);
@@ -232,13 +232,13 @@ class PayingIT extends Journey {
     @Test
     void a_new_bank_account_is_told_and_no_earlier_request_to_pay_can_be_sent_again() {
         var order = orderToPayByTransfer(merchant.addWine(1));
-        var first = mailAbout(order, "PAYMENT_INSTRUCTIONS");
+        var first = emailAbout(order, "PAYMENT_INSTRUCTIONS");
 
         merchant.changeSettings(
                 "paymentMethods", it -> it.withObjectProperty("account").put("bank", "Other Bank"));
-        order.customer().awaitMails("PAYMENT_REQUEST_REVISED");
+        order.customer().awaitEmails("PAYMENT_REQUEST_REVISED");
 
-        var revised = mailAbout(order, "PAYMENT_REQUEST_REVISED");
+        var revised = emailAbout(order, "PAYMENT_REQUEST_REVISED");
         assertThat(merchant.read(revised + "/text").get("text").asString()).contains("Other Bank");
         assertThat(merchant.read(first + "/text").get("text").asString()).contains("Example Bank");
         assertOutdated(first);
@@ -253,12 +253,12 @@ class PayingIT extends Journey {
                         "TRANSFER",
                         "amount",
                         PRICE));
-        order.customer().awaitMails("ORDER_PAID");
+        order.customer().awaitEmails("ORDER_PAID");
         assertOutdated(revised);
     }
 
-    /// Returns the path of the order's mail of this kind.
-    private String mailAbout(Order order, String kind) {
+    /// Returns the path of the order's email of this kind.
+    private String emailAbout(Order order, String kind) {
         return merchant.read("/api/notifications?orderId=" + order.id())
                 .get("content")
                 .valueStream()
@@ -268,9 +268,9 @@ class PayingIT extends Journey {
                 .orElseThrow();
     }
 
-    private void assertOutdated(String mail) {
-        assertThat(outcomeOf(merchant.login().post(mail + "/resend", Map.of())))
-                .isEqualTo("MAIL_OUTDATED");
+    private void assertOutdated(String email) {
+        assertThat(outcomeOf(merchant.login().post(email + "/resend", Map.of())))
+                .isEqualTo("EMAIL_OUTDATED");
     }
 
     private Order orderToPayByTransfer(Wine wine) {
@@ -278,7 +278,7 @@ class PayingIT extends Journey {
         var shopper = shop.newShopper();
         var order = shopper.order(wine, 1);
         shopper.login().put(order.path() + "/payment-method", Map.of("method", "TRANSFER")).expect(200);
-        shopper.awaitMails("PAYMENT_INSTRUCTIONS");
+        shopper.awaitEmails("PAYMENT_INSTRUCTIONS");
         return order;
     }
 }

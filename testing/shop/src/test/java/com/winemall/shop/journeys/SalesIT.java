@@ -90,7 +90,7 @@ class SalesIT extends Journey {
         eventually()
                 .untilAsserted(() ->
                         assertThat(shop.mailbox().to(winner.login().email()))
-                                .anyMatch(mail -> mail.text().contains("The wine is corked.")));
+                                .anyMatch(email -> email.text().contains("The wine is corked.")));
     }
 
     @Test
@@ -113,7 +113,7 @@ class SalesIT extends Journey {
                         .collect(Collectors.groupingBy(it -> outcomeOf(it.entryIn(ballot))));
         assertThat(byOutcome.get("WAITLISTED"))
                 .hasSize(4)
-                .allSatisfy(it -> it.awaitMails("BALLOT_LOST"));
+                .allSatisfy(it -> it.awaitEmails("BALLOT_LOST"));
         assertThat(byOutcome.get("ADMITTED"))
                 .hasSize(2)
                 .allSatisfy(it -> awaitAdmission(it, ballot).pay());
@@ -177,7 +177,7 @@ class SalesIT extends Journey {
                         .map(it -> Map.of("email", it.login().email(), "quantity", 1))
                         .toList();
         merchant.login().put(allocation.path() + "/allocations", list).expect(200);
-        listed.forEach(shopper -> shopper.awaitMails("ALLOCATION_OFFERED"));
+        listed.forEach(shopper -> shopper.awaitEmails("ALLOCATION_OFFERED"));
 
         assertThat(outcomeOf(shop.newShopper().enter(allocation))).isEqualTo("INELIGIBLE");
         listed.getFirst().orderOf(listed.getFirst().enter(allocation)).pay();
@@ -236,7 +236,7 @@ class SalesIT extends Journey {
         shop.gateway().post("/api/products/stock-updates", key, receipt).expect(200);
     }
 
-    /// The deadline of a winner moves once more when the mail about the win has been sent.
+    /// The deadline of a winner moves once more when the email about the win has been sent.
     private void letLapse(Order order) {
         eventually()
                 .until(() -> {

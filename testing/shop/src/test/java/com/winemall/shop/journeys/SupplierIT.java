@@ -35,13 +35,13 @@ class SupplierIT extends Journey {
     }
 
     @Test
-    void the_stock_manager_gets_a_mail_when_the_supplier_stays_down() {
+    void the_stock_manager_gets_an_email_when_the_supplier_stays_down() {
         tellSupplier("/behaviour", Map.of("down", true));
         var wine = sellOut();
 
         retryUntil("FAILED", wine);
 
-        shop.awaitMails(stockManager, "REPLENISHMENT_FAILED");
+        shop.awaitEmails(stockManager, "REPLENISHMENT_FAILED");
         assertThat(LoggedErrors.take())
                 .singleElement()
                 .asString()

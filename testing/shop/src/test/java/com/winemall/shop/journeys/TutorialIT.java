@@ -62,7 +62,7 @@ class TutorialIT extends Journey {
             }
         }
 
-        shop.awaitMails("ada@example.com", "ORDER_PAID");
+        shop.awaitEmails("ada@example.com", "ORDER_PAID");
     }
 
     /// The other tests need the consumers, even if this one failed while they were stopped.

@@ -104,7 +104,7 @@ class InstallationIT {
         server.publishPresent();
         server.cloneRepository();
         server.useFreePorts();
-        var editor = "cat >>.env <<END\n" + Guide.read().mailSettings() + "END\n";
+        var editor = "cat >>.env <<END\n" + Guide.read().emailSettings() + "END\n";
 
         server.runInRoot("cd deploy/compose\n" + ofProject(inline("../images/build all-in-one")));
         server.runInRoot(withDomain(Readme.read().smallShop()).replace("nano .env", editor));
@@ -141,7 +141,7 @@ class InstallationIT {
         server.cloneRepository();
         server.useFreePorts();
         server.runInRoot(withDomain(guide.secrets()));
-        server.addToEnv(guide.mailSettings());
+        server.addToEnv(guide.emailSettings());
         assertThat(server.setting("WINEMALL_TAG")).isEqualTo(version);
         server.run(guide.start());
         assertShopRuns(version);
@@ -239,7 +239,7 @@ class InstallationIT {
 
     /// The blocks of the guide. Those with the keys of payment providers need real accounts.
     private record Guide(
-            String secrets, String mail, String start, String backups, String updates) {
+            String secrets, String email, String start, String backups, String updates) {
 
         static Guide read() throws IOException {
             var blocks =
@@ -251,9 +251,9 @@ class InstallationIT {
                     blocks.get(0), blocks.get(1), blocks.get(2), blocks.get(3), blocks.get(4));
         }
 
-        /// The mail server does not exist, so the shop's mails wait.
-        String mailSettings() {
-            return withDomain(mail).replace("=\n", "=mail.invalid\n");
+        /// The email server does not exist, so the shop's emails wait.
+        String emailSettings() {
+            return withDomain(email).replace("=\n", "=email.invalid\n");
         }
 
         String backup() {

@@ -239,7 +239,7 @@ public final class CrowdBench {
     }
 
     /// Divides all that the mall has used since that moment, so its compilers, its scheduled tasks and its
-    /// mails count, too.
+    /// emails count, too.
     private void printCpu(String title, Costs before, int times) {
         var after = Costs.now(parts);
         double divisor = Math.max(times, 1);

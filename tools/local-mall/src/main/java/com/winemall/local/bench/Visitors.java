@@ -11,7 +11,7 @@ import java.time.Duration;
 /// @param passwordPercent the share who log in with a password
 public record Visitors(int pages, Duration lead, int refreshPercent, int passwordPercent) {
 
-    /// Customers who have not been here for days, and follow a link in a mail within one minute.
+    /// Customers who have not been here for days, and follow a link in an email within one minute.
     public static Visitors returning(int pages) {
         return new Visitors(pages, Duration.ofSeconds(80), 95, 5);
     }

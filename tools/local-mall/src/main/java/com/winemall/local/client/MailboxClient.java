@@ -3,7 +3,7 @@ package com.winemall.local.client;
 import java.net.URI;
 import java.util.List;
 
-/// Reads the mails that the mall has sent.
+/// Reads the emails that the mall has sent.
 public final class MailboxClient {
 
     private final MallClient http;
@@ -13,24 +13,24 @@ public final class MailboxClient {
     }
 
     /// Newest first.
-    public List<Mail> newest(int count) {
-        return mails("limit=" + count);
+    public List<Email> newest(int count) {
+        return emails("limit=" + count);
     }
 
     /// Newest first.
-    public List<Mail> to(String address) {
-        return mails("to=" + address);
+    public List<Email> to(String address) {
+        return emails("to=" + address);
     }
 
-    private List<Mail> mails(String query) {
-        return http.get("/api/messages?" + query, null).expect(200).list(Mail.class);
+    private List<Email> emails(String query) {
+        return http.get("/api/messages?" + query, null).expect(200).list(Email.class);
     }
 
     public void empty() {
         http.delete("/api/messages", null).expect(204);
     }
 
-    public record Mail(String to, String subject, String text, List<Attachment> attachments) {}
+    public record Email(String to, String subject, String text, List<Attachment> attachments) {}
 
     public record Attachment(String fileName) {}
 }

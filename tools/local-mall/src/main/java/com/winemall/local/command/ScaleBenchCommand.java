@@ -105,6 +105,6 @@ final class ScaleBenchCommand implements Callable<Integer> {
                 home.directory().resolve("application.properties"),
                 List.of(
                         "winemall.postgres.address=127.0.0.1:" + postgres.port(),
-                        "winemall.mail.per-second=10000"));
+                        "winemall.email.per-second=10000"));
     }
 }

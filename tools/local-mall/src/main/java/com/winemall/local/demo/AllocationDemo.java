@@ -265,7 +265,7 @@ public final class AllocationDemo extends Demo {
         }
     }
 
-    /// Counts the customers who were sent exactly one mail of this kind.
+    /// Counts the customers who were sent exactly one email of this kind.
     private long received(List<Customer> some, String kind) {
         return some.stream()
                 .filter(it -> Collections.frequency(sent(it.email()), kind) == 1)

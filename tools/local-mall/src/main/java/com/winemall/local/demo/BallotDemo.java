@@ -311,7 +311,7 @@ public final class BallotDemo extends Demo {
                 "they are emailed",
                 "winners emailed once",
                 winners.size(),
-                () -> mailed(winners, "PAYMENT_REQUEST").size());
+                () -> emailed(winners, "PAYMENT_REQUEST").size());
         var payers = winners.stream().filter(it -> !it.equals(sleeper)).toList();
         check(
                 "orders paid",
@@ -327,19 +327,19 @@ public final class BallotDemo extends Demo {
                 "the others are emailed",
                 "other entrants emailed once",
                 others.size(),
-                () -> mailed(others, "BALLOT_LOST").size());
+                () -> emailed(others, "BALLOT_LOST").size());
         check(
                 "entrants emailed the list's signed hash",
                 entrants.size(),
-                mailed(List.copyOf(entrants.values()), "BALLOT_LISTED").size());
+                emailed(List.copyOf(entrants.values()), "BALLOT_LISTED").size());
         var last =
-                mailed(winners, "PAYMENT_REQUEST").stream()
+                emailed(winners, "PAYMENT_REQUEST").stream()
                         .max(Comparator.naturalOrder())
                         .orElse(Instant.MAX);
         check(
                 "others emailed before the last winner",
                 0,
-                mailed(others, "BALLOT_LOST").stream().filter(last::isAfter).count());
+                emailed(others, "BALLOT_LOST").stream().filter(last::isAfter).count());
     }
 
     private void theNextLotIsServed(Customer sleeper) throws InterruptedException {
@@ -376,22 +376,22 @@ public final class BallotDemo extends Demo {
         return read("/api/orders/" + order);
     }
 
-    /// Returns the times of sending, for those customers who have exactly one mail of this kind.
-    private List<Instant> mailed(List<Customer> customers, String kind) {
-        return atOnce(customers, it -> mailed(it, kind)).stream()
+    /// Returns the times of sending, for those customers who have exactly one email of this kind.
+    private List<Instant> emailed(List<Customer> customers, String kind) {
+        return atOnce(customers, it -> emailed(it, kind)).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Optional<Instant> mailed(Customer customer, String kind) {
-        var mails =
+    private Optional<Instant> emailed(Customer customer, String kind) {
+        var emails =
                 read("/api/notifications?recipient=" + customer.email())
                         .get("content")
                         .valueStream()
                         .filter(it -> is(it, "kind", kind))
                         .toList();
-        return mails.size() == 1 && is(mails.getFirst(), "status", "SENT")
-                ? Optional.of(Instant.parse(mails.getFirst().get("sentAt").asString()))
+        return emails.size() == 1 && is(emails.getFirst(), "status", "SENT")
+                ? Optional.of(Instant.parse(emails.getFirst().get("sentAt").asString()))
                 : Optional.empty();
     }
 

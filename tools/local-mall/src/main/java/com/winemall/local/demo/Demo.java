@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /// Prints its steps, waits for their results, and ends with a table of expected and actual values.
-/// Reads stock, mails and the audit with an administrator's token.
+/// Reads stock, emails and the audit with an administrator's token.
 abstract class Demo {
 
     /// Added to each expected duration, for slow machines.
@@ -173,20 +173,20 @@ abstract class Demo {
                 .count();
     }
 
-    /// The kinds of all mails to an address, sorted by name. Unsent ones are included, withdrawn
+    /// The kinds of all emails to an address, sorted by name. Unsent ones are included, withdrawn
     /// ones are not, nor is the one that asks a new customer to confirm the address.
     List<String> sent(String address) {
         return content("/api/notifications?size=100&recipient=" + address)
-                .filter(mail -> !mail.get("status").asString().equals("WITHDRAWN"))
-                .filter(mail -> !mail.get("kind").asString().equals("EMAIL_CONFIRMATION"))
+                .filter(email -> !email.get("status").asString().equals("WITHDRAWN"))
+                .filter(email -> !email.get("kind").asString().equals("EMAIL_CONFIRMATION"))
                 .map(Demo::kind)
                 .sorted()
                 .toList();
     }
 
-    private static String kind(JsonNode mail) {
-        var status = mail.get("status").asString();
-        return mail.get("kind").asString() + (status.equals("SENT") ? "" : " " + status);
+    private static String kind(JsonNode email) {
+        var status = email.get("status").asString();
+        return email.get("kind").asString() + (status.equals("SENT") ? "" : " " + status);
     }
 
     /// Returns when the order is paid or has ended.

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// 200 customers order one of 100 bottles at the same moment. Half of those who get one pay. The
 /// bottles of the others return to stock when their payment window ends; the customers who missed
-/// out get a mail, and some of them buy.
+/// out get an email, and some of them buy.
 ///
 /// Takes as long as the payment window.
 public final class OrderDemo extends Demo {
@@ -27,7 +27,7 @@ public final class OrderDemo extends Demo {
 
     private static final int LOSERS = CUSTOMERS - UNITS;
     private static final int UNPAID = UNITS - PAYERS;
-    private static final int MAILS = 2 * CUSTOMERS + 2 * UNPAID;
+    private static final int EMAILS = 2 * CUSTOMERS + 2 * UNPAID;
 
     private final MailboxClient mailbox;
     private final LedgerClient ledger;
@@ -65,7 +65,7 @@ public final class OrderDemo extends Demo {
 
         var unpaid = winners.without(payers);
         theOthersDoNotPay(unpaid, wine);
-        restockMailsAreSent(losers);
+        restockEmailsAreSent(losers);
 
         var buyers = losers.first(UNPAID);
         someBuyIt(buyers, wine);
@@ -76,10 +76,10 @@ public final class OrderDemo extends Demo {
                 () -> payersReceived(buyers, "ORDER_PAID", "OUT_OF_STOCK", "RESTOCK") == UNPAID);
         // A customer who pays before the request to pay is sent does not get it.
         long expected =
-                MAILS
+                EMAILS
                         - received(payers, "ORDER_PAID")
                         - received(buyers, "ORDER_PAID", "OUT_OF_STOCK", "RESTOCK");
-        await("all emails are sent", () -> mails(crowd) == expected);
+        await("all emails are sent", () -> emails(crowd) == expected);
         check(
                 "paying customers with the right emails",
                 PAYERS,
@@ -96,7 +96,7 @@ public final class OrderDemo extends Demo {
                 "customers who missed out, with the right emails",
                 LOSERS - UNPAID,
                 received(losers.without(buyers), "OUT_OF_STOCK", "RESTOCK"));
-        check("total emails", expected, mails(crowd));
+        check("total emails", expected, emails(crowd));
 
         checkTotals(
                 wine,
@@ -133,13 +133,13 @@ public final class OrderDemo extends Demo {
                 () -> stock(wine, "available"));
     }
 
-    private void restockMailsAreSent(Crowd losers) throws InterruptedException {
+    private void restockEmailsAreSent(Crowd losers) throws InterruptedException {
         step("Customers who missed out get a back-in-stock email.");
         await(
                 "emails are sent",
                 "customers with exactly one restock email",
                 LOSERS,
-                () -> withOneRestockMail(losers));
+                () -> withOneRestockEmail(losers));
     }
 
     private void someBuyIt(Crowd buyers, String wine) throws InterruptedException {
@@ -167,19 +167,19 @@ public final class OrderDemo extends Demo {
                         .collect(toSet()));
     }
 
-    private long withOneRestockMail(Crowd crowd) {
+    private long withOneRestockEmail(Crowd crowd) {
         return crowd.customers().stream()
                 .filter(customer -> Collections.frequency(sent(customer.email()), "RESTOCK") == 1)
                 .count();
     }
 
-    /// Counts the mails in the mailbox to these customers, without those that confirm a new
+    /// Counts the emails in the mailbox to these customers, without those that confirm a new
     /// user's address.
-    private long mails(Crowd crowd) {
+    private long emails(Crowd crowd) {
         var theirs = crowd.customers().stream().map(Customer::email).collect(toSet());
-        return mailbox.newest(2 * MAILS).stream()
-                .filter(mail -> theirs.contains(mail.to()))
-                .filter(mail -> !mail.text().contains("/confirm?token="))
+        return mailbox.newest(2 * EMAILS).stream()
+                .filter(email -> theirs.contains(email.to()))
+                .filter(email -> !email.text().contains("/confirm?token="))
                 .count();
     }
 }

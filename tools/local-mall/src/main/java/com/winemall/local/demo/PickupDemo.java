@@ -49,12 +49,12 @@ public final class PickupDemo extends Demo {
         var offers = new OfferClient(mall, admin);
         var wine = offers.wine("Pick-up Cuvée", 1);
         // The end of an id is random.
-        var email = "kim-" + wine.substring(wine.lastIndexOf('-') + 1) + "@example.com";
+        var address = "kim-" + wine.substring(wine.lastIndexOf('-') + 1) + "@example.com";
 
-        step("%s signs up as %s.", NAME, email);
-        haveAgeChecked(signUp(email), wine);
+        step("%s signs up as %s.", NAME, address);
+        haveAgeChecked(signUp(address), wine);
         // Tokens from before the check do not say that she is an adult.
-        var customer = mall.login(email, PASSWORD);
+        var customer = mall.login(address, PASSWORD);
 
         step("An administrator opens a release of one bottle.");
         var sale = offers.release("Pick-up", wine, 1, Map.of("price", PRICE));
@@ -62,23 +62,23 @@ public final class PickupDemo extends Demo {
         pay(order, customer);
 
         step("Staff hand the bottle over in the store.");
-        handOver(order, email);
+        handOver(order, address);
 
         step("Order timeline:");
         readTimeline(order, customer);
 
         boolean allHold = finish();
-        showPages(email, sale, order);
+        showPages(address, sale, order);
         return allHold;
     }
 
     /// @return her access token
-    private String signUp(String email) throws InterruptedException {
-        var user = Map.of("email", email, "password", PASSWORD, "name", NAME, "locale", "en");
+    private String signUp(String address) throws InterruptedException {
+        var user = Map.of("email", address, "password", PASSWORD, "name", NAME, "locale", "en");
         mall.post("/api/users", null, user).expect(201);
-        var token = inMail("confirmation email", email, CONFIRMATION);
+        var token = inEmail("confirmation email", address, CONFIRMATION);
         mall.post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
-        var customer = mall.login(email, PASSWORD);
+        var customer = mall.login(address, PASSWORD);
         var profile = get("/api/users/me", customer);
         see("logged in, address confirmed", "true", profile.get("emailConfirmed").asString());
         return customer;
@@ -122,11 +122,11 @@ public final class PickupDemo extends Demo {
         see("order paid by card", "PREPARING", statusAt(path, customer));
     }
 
-    private void handOver(String order, String email) throws InterruptedException {
+    private void handOver(String order, String address) throws InterruptedException {
         var path = "/api/orders/" + order;
         var ready = mall.post(path + "/readiness", admin, Map.of()).expect(200).body();
         see("bottle taken to the store", "READY", ready.get("status").asString());
-        var code = inMail("email with the pick-up code", email, PICKUP_CODE);
+        var code = inEmail("email with the pick-up code", address, PICKUP_CODE);
         see("customer with pick-up code " + code, NAME, customerOf(order, code));
 
         var collection = Map.of("code", code, "identityChecked", true);
@@ -168,9 +168,9 @@ public final class PickupDemo extends Demo {
                                 && entry.get("outcome").asString().equals("DONE"));
     }
 
-    private void showPages(String email, String sale, String order) {
+    private void showPages(String address, String sale, String order) {
         var shop = "http://localhost:" + settings.port();
-        out.printf("As %s, password \"%s\":%n", email, PASSWORD);
+        out.printf("As %s, password \"%s\":%n", address, PASSWORD);
         out.printf("  the order    %s/orders/%s%n", shop, order);
         out.printf("  the release  %s/sales/%s%n", shop, sale);
         out.printf("  age check    %s/adult-check%n", shop);
@@ -187,17 +187,17 @@ public final class PickupDemo extends Demo {
         check(what, expected, seen);
     }
 
-    /// Waits for a mail with this text.
+    /// Waits for an email with this text.
     ///
     /// @return the text's first group
-    private String inMail(String what, String email, Pattern text) throws InterruptedException {
-        await(what, () -> find(email, text).isPresent());
-        return find(email, text).orElseThrow();
+    private String inEmail(String what, String address, Pattern text) throws InterruptedException {
+        await(what, () -> find(address, text).isPresent());
+        return find(address, text).orElseThrow();
     }
 
-    private Optional<String> find(String email, Pattern text) {
-        return mailbox.to(email).stream()
-                .flatMap(mail -> text.matcher(mail.text()).results())
+    private Optional<String> find(String address, Pattern text) {
+        return mailbox.to(address).stream()
+                .flatMap(email -> text.matcher(email.text()).results())
                 .map(match -> match.group(1))
                 .findFirst();
     }

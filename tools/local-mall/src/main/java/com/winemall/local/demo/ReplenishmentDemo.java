@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 
 /// An advertised wine sells out. One request goes to the supplier, which fails twice, delivers
 /// half, and then the other half twice. The backorders are filled in order. Customers who missed
-/// out and the ad manager get a mail that the wine is back.
+/// out and the ad manager get an email that the wine is back.
 public final class ReplenishmentDemo extends Demo {
 
     private static final int CUSTOMERS = 120;
@@ -76,7 +76,7 @@ public final class ReplenishmentDemo extends Demo {
         somePlaceBackorders(backorders, wine);
         halfIsDelivered(backorders, wine);
         theRestIsDeliveredTwice(backorders, wine);
-        allGetTheirMails(crowd, backorders, adManager, wine);
+        allGetTheirEmails(crowd, backorders, adManager, wine);
         checkTotals(wine);
         return finish();
     }
@@ -139,7 +139,7 @@ public final class ReplenishmentDemo extends Demo {
         check("bottles for general sale", LEFT, stock(wine, "available"));
     }
 
-    private void allGetTheirMails(Crowd crowd, Crowd backorders, String adManager, String wine)
+    private void allGetTheirEmails(Crowd crowd, Crowd backorders, String adManager, String wine)
             throws InterruptedException {
         step("All of them get an email.");
         var losers = crowd.whoseOrderIs("STOCK_OUT");

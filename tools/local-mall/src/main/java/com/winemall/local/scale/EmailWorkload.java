@@ -14,9 +14,9 @@ final class EmailWorkload implements Workload {
                     "OrderPaid",
                     SampleOrder::orderPaid);
     private static final String CONFIRMATIONS =
-            "select count(*) from mail where cause = any(?) and kind = 'ORDER_PAID'";
+            "select count(*) from email where cause = any(?) and kind = 'ORDER_PAID'";
     private static final String UNSENT =
-            "select count(*) from mail where status in ('PENDING', 'SENDING')";
+            "select count(*) from email where status in ('PENDING', 'SENDING')";
 
     /// Sending takes several times longer than queueing.
     private static final int QUEUED_PER_SENT = 4;
@@ -35,7 +35,7 @@ final class EmailWorkload implements Workload {
                 from unnest(?::uuid[]) as id
                 """,
                 backlog.map(SampleOrder::customer));
-        database.execute("update mail_pace set next_turn = now() + interval '1 hour'");
+        database.execute("update email_pace set next_turn = now() + interval '1 hour'");
 
         timer.drain("emails queued", EVENTS, backlog);
         database.expect(backlog.size(), CONFIRMATIONS + " and status = 'PENDING'", backlog.ids());
@@ -44,13 +44,13 @@ final class EmailWorkload implements Workload {
     }
 
     private static void send(List<UUID> orders, DatabaseClient database, StageTimer timer) {
-        database.execute("delete from mail where status = 'PENDING' and cause <> all(?)", orders);
-        database.execute("vacuum analyze mail");
+        database.execute("delete from email where status = 'PENDING' and cause <> all(?)", orders);
+        database.execute("vacuum analyze email");
         timer.time(
                 "emails sent",
                 orders.size(),
                 () -> {
-                    database.execute("update mail_pace set next_turn = now()");
+                    database.execute("update email_pace set next_turn = now()");
                     Polling.until("all emails are sent", () -> database.count(UNSENT) == 0);
                 });
         database.expect(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /// The demo against a server that answers as the mall does.
 class PickupDemoTest {
 
-    private static final String MAILS =
+    private static final String EMAILS =
             """
             [{"to":"kim","subject":"1","text":"Confirm: http://localhost/confirm?token=t-1.x\\n"},
              {"to":"kim","subject":"2","text":"Pick-up code: 012345\\nStore: Seoul"}]\
@@ -36,7 +36,7 @@ class PickupDemoTest {
                     Map.ofEntries(
                             Map.entry("POST /api/products", "201 {'id':'0199-9f3c'}"),
                             Map.entry("POST /api/users", "201 {'id':'kim'}"),
-                            Map.entry("GET /api/messages", "200 " + MAILS),
+                            Map.entry("GET /api/messages", "200 " + EMAILS),
                             Map.entry("POST /api/users/confirmations", "204 "),
                             Map.entry("POST /api/auth/login", "200 {'accessToken':'kim'}"),
                             Map.entry("GET /api/users/me", "200 {'emailConfirmed':true}"),

@@ -20,7 +20,7 @@ class BrokenRulesTest {
         rules.add(Set.of("stock"), true, START);
         assertThat(rules.count()).isEqualTo(new AuditCount(List.of(), 1, START));
 
-        rules.add(Set.of("stock", "mails"), true, LATER);
+        rules.add(Set.of("stock", "emails"), true, LATER);
 
         assertThat(rules.count()).isEqualTo(new AuditCount(List.of("stock"), 1, LATER));
     }

@@ -48,7 +48,7 @@ class FeedbackPublisher {
                         "bouncedRecipients",
                         List.of(Map.of("emailAddress", recipient))),
                 "mail",
-                mail(email));
+                email(email));
     }
 
     private static Map<String, Object> complaint(String recipient, ReceivedEmail email) {
@@ -62,10 +62,10 @@ class FeedbackPublisher {
                         "complainedRecipients",
                         List.of(Map.of("emailAddress", recipient))),
                 "mail",
-                mail(email));
+                email(email));
     }
 
-    private static Map<String, Object> mail(ReceivedEmail email) {
+    private static Map<String, Object> email(ReceivedEmail email) {
         var tags =
                 email.tags().entrySet().stream()
                         .collect(toMap(Map.Entry::getKey, tag -> List.of(tag.getValue())));

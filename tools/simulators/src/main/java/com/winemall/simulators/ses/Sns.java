@@ -24,7 +24,7 @@ class Sns {
 
     private static final String HOST = "https://sns.ap-northeast-2.amazonaws.com";
     private static final String CERTIFICATE = "/SimpleNotificationService-local.pem";
-    private static final String TOPIC = "arn:aws:sns:ap-northeast-2:000000000000:mails";
+    private static final String TOPIC = "arn:aws:sns:ap-northeast-2:000000000000:emails";
     private static final int RETRIES_MAX = 3;
 
     /// As SNS writes times: always with three decimals. They are part of what is signed.

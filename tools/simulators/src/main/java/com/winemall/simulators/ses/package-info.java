@@ -1,4 +1,4 @@
-/// Amazon SES: takes mails, shows them, and reports bounces and complaints through Amazon SNS.
+/// Amazon SES: takes emails, shows them, and reports bounces and complaints through Amazon SNS.
 @NullMarked
 package com.winemall.simulators.ses;
 

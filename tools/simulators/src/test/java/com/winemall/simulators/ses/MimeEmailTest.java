@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class MimeEmailTest {
 
     @Test
-    void a_plain_mail_is_its_own_text() {
+    void a_plain_email_is_its_own_text() {
         var email =
                 read(
                         """
@@ -121,7 +121,7 @@ class MimeEmailTest {
         assertThat(read(deep.toString()).text()).isEmpty();
     }
 
-    private static MimeEmail read(String mail) {
-        return MimeEmail.parse(mail.getBytes(UTF_8));
+    private static MimeEmail read(String email) {
+        return MimeEmail.parse(email.getBytes(UTF_8));
     }
 }

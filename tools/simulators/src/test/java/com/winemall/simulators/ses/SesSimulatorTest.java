@@ -58,14 +58,14 @@ class SesSimulatorTest {
     }
 
     @Test
-    void a_mail_that_is_sent_can_be_read() {
+    void an_email_that_is_sent_can_be_read() {
         var email = email("kim@example.com", "주문이 접수되었습니다", "안녕하세요", "<p>안녕하세요 🍷</p>");
         email.putArray("EmailTags").addObject().put("Name", "kind").put("Value", "PAYMENT_REQUEST");
         email.at("/Content/Simple")
                 .asObject()
                 .putArray("Headers")
                 .addObject()
-                .put("Name", "X-WineMall-Mail-Id")
+                .put("Name", "X-WineMall-Email-Id")
                 .put("Value", "42");
         email.putObject("ListManagementOptions").put("ContactListName", "customers");
 
@@ -73,18 +73,18 @@ class SesSimulatorTest {
 
         assertThat(answer.status()).isEqualTo(200);
         var id = answer.body().path("MessageId").asString();
-        var mail = mails("").get(0);
-        assertThat(mail.path("id").asString()).isEqualTo(id);
-        assertThat(mail.path("from").asString()).isEqualTo("no-reply@winemall.local");
-        assertThat(mail.path("to").asString()).isEqualTo("kim@example.com");
-        assertThat(mail.path("subject").asString()).isEqualTo("주문이 접수되었습니다");
-        assertThat(mail.path("text").asString()).isEqualTo("안녕하세요");
-        assertThat(mail.path("html").asString()).isEqualTo("<p>안녕하세요 🍷</p>");
-        assertThat(mail.at("/headers/X-WineMall-Mail-Id").asString()).isEqualTo("42");
-        assertThat(mail.at("/tags/kind").asString()).isEqualTo("PAYMENT_REQUEST");
-        assertThat(Instant.parse(mail.path("at").asString()))
+        var received = emails("").get(0);
+        assertThat(received.path("id").asString()).isEqualTo(id);
+        assertThat(received.path("from").asString()).isEqualTo("no-reply@winemall.local");
+        assertThat(received.path("to").asString()).isEqualTo("kim@example.com");
+        assertThat(received.path("subject").asString()).isEqualTo("주문이 접수되었습니다");
+        assertThat(received.path("text").asString()).isEqualTo("안녕하세요");
+        assertThat(received.path("html").asString()).isEqualTo("<p>안녕하세요 🍷</p>");
+        assertThat(received.at("/headers/X-WineMall-Email-Id").asString()).isEqualTo("42");
+        assertThat(received.at("/tags/kind").asString()).isEqualTo("PAYMENT_REQUEST");
+        assertThat(Instant.parse(received.path("at").asString()))
                 .isBetween(Instant.now().minusSeconds(60), Instant.now());
-        assertThat(simulator.call("GET", "/api/messages/" + id).body()).isEqualTo(mail);
+        assertThat(simulator.call("GET", "/api/messages/" + id).body()).isEqualTo(received);
     }
 
     @Test
@@ -100,7 +100,7 @@ class SesSimulatorTest {
 
         var id = simulator.call("POST", OUTBOUND, email.toString()).body().path("MessageId");
 
-        assertThat(mails("").at("/0/attachments"))
+        assertThat(emails("").at("/0/attachments"))
                 .isEqualTo(
                         JSON.readTree(
                                 """
@@ -116,15 +116,15 @@ class SesSimulatorTest {
     }
 
     @Test
-    void the_newest_mail_comes_first() {
+    void the_newest_email_comes_first() {
         send("kim@example.com", "one", "-");
         send("kim@example.com", "two", "-");
         send("kim@example.com", "three", "-");
 
-        var all = mails("");
+        var all = emails("");
         var second = simulator.call("GET", "/api/messages?offset=1&limit=1");
 
-        assertThat(all.valueStream().map(mail -> mail.path("subject").asString()))
+        assertThat(all.valueStream().map(received -> received.path("subject").asString()))
                 .containsExactly("three", "two", "one");
         assertThat(second.body()).hasSize(1);
         assertThat(second.body().at("/0/subject").asString()).isEqualTo("two");
@@ -132,32 +132,32 @@ class SesSimulatorTest {
     }
 
     @Test
-    void mails_are_found_by_address_and_subject() {
+    void emails_are_found_by_address_and_subject() {
         send("Kim@Example.com", "Your order is paid", "-");
         send("kim@example.com", "Your order is shipped", "-");
         send("hakim@example.com", "Your order is paid", "-");
         send("kim+wine@example.com", "A coupon", "-");
 
-        assertThat(mails("?to=KIM@example.com")).hasSize(2);
-        assertThat(mails("?to=kim@example.com&subject=PAID")).hasSize(1);
-        assertThat(mails("?subject=order%20is")).hasSize(3);
-        assertThat(mails("?subject=order+is")).hasSize(3);
-        assertThat(mails("?to=kim+wine@example.com")).hasSize(1);
-        assertThat(mails("?to=kim%2Bwine@example.com")).hasSize(1);
-        assertThat(mails("?to=example.com")).isEmpty();
-        assertThat(mails("?to=&subject=")).hasSize(4);
+        assertThat(emails("?to=KIM@example.com")).hasSize(2);
+        assertThat(emails("?to=kim@example.com&subject=PAID")).hasSize(1);
+        assertThat(emails("?subject=order%20is")).hasSize(3);
+        assertThat(emails("?subject=order+is")).hasSize(3);
+        assertThat(emails("?to=kim+wine@example.com")).hasSize(1);
+        assertThat(emails("?to=kim%2Bwine@example.com")).hasSize(1);
+        assertThat(emails("?to=example.com")).isEmpty();
+        assertThat(emails("?to=&subject=")).hasSize(4);
     }
 
     @Test
-    void a_mail_to_several_is_found_by_each_of_them() {
+    void an_email_to_several_is_found_by_each_of_them() {
         var email = email("Kim <kim@example.com>", "Stock is low", "-", null);
         email.at("/Destination").asObject().putArray("CcAddresses").add("lee@example.com");
 
         simulator.call("POST", OUTBOUND, email.toString());
 
-        assertThat(mails("?to=kim@example.com")).hasSize(1);
-        assertThat(mails("?to=lee@example.com")).hasSize(1);
-        assertThat(mails("").at("/0/to").asString()).isEqualTo("kim@example.com, lee@example.com");
+        assertThat(emails("?to=kim@example.com")).hasSize(1);
+        assertThat(emails("?to=lee@example.com")).hasSize(1);
+        assertThat(emails("").at("/0/to").asString()).isEqualTo("kim@example.com, lee@example.com");
     }
 
     @Test
@@ -188,11 +188,11 @@ class SesSimulatorTest {
                         "POST", OUTBOUND, "{\"Content\":{\"Raw\":{\"Data\":\"" + encoded + "\"}}}");
 
         assertThat(answer.status()).isEqualTo(200);
-        var mail = mails("?to=kim@example.com").get(0);
-        assertThat(mail.path("subject").asString()).isEqualTo("와인 and more");
-        assertThat(mail.path("text").asString()).isEqualTo("café");
-        assertThat(mail.path("html").asString()).isEqualTo("<b>café</b>");
-        assertThat(mail.path("from").asString()).isEqualTo("no-reply@winemall.local");
+        var received = emails("?to=kim@example.com").get(0);
+        assertThat(received.path("subject").asString()).isEqualTo("와인 and more");
+        assertThat(received.path("text").asString()).isEqualTo("café");
+        assertThat(received.path("html").asString()).isEqualTo("<b>café</b>");
+        assertThat(received.path("from").asString()).isEqualTo("no-reply@winemall.local");
     }
 
     @ParameterizedTest
@@ -202,7 +202,7 @@ class SesSimulatorTest {
                 "{",
                 "null",
                 "[]",
-                "\"mail\"",
+                "\"email\"",
                 "{}",
                 "{\"FromEmailAddress\":\"a@b\",\"Content\":{}}",
                 "{\"FromEmailAddress\":\"a@b\",\"Destination\":{\"ToAddresses\":[\"c@d\"]},"
@@ -230,7 +230,7 @@ class SesSimulatorTest {
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.header("x-amzn-ErrorType")).isEqualTo("BadRequestException");
         assertThat(answer.body().path("message").asString()).isNotBlank();
-        assertThat(mails("")).isEmpty();
+        assertThat(emails("")).isEmpty();
     }
 
     @Test
@@ -262,7 +262,7 @@ class SesSimulatorTest {
         var answer = simulator.call("POST", OUTBOUND, whole.replace("HALF", "a\\ud800b"));
 
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(mails("").at("/0/subject").asString()).isEqualTo("a?b");
+        assertThat(emails("").at("/0/subject").asString()).isEqualTo("a?b");
     }
 
     @Test
@@ -294,7 +294,7 @@ class SesSimulatorTest {
     @Test
     void a_bounce_is_reported_and_signed() throws Exception {
         var email = email("bounce+anna@simulator.amazonses.com", "Hello", "text", null);
-        email.putArray("EmailTags").addObject().put("Name", "mail-id").put("Value", "m-1");
+        email.putArray("EmailTags").addObject().put("Name", "email-id").put("Value", "m-1");
         simulator.call("POST", OUTBOUND, email.toString());
 
         var message = feedback();
@@ -304,7 +304,7 @@ class SesSimulatorTest {
         assertThat(said.at("/bounce/bounceType").asString()).isEqualTo("Permanent");
         assertThat(said.at("/bounce/bouncedRecipients/0/emailAddress").asString())
                 .isEqualTo("bounce+anna@simulator.amazonses.com");
-        assertThat(said.at("/mail/tags/mail-id/0").asString()).isEqualTo("m-1");
+        assertThat(said.at("/email/tags/email-id/0").asString()).isEqualTo("m-1");
         var certificate =
                 simulator
                         .call("GET", URI.create(message.get("SigningCertURL").asString()).getPath())
@@ -343,11 +343,11 @@ class SesSimulatorTest {
 
         assertThat(simulator.call("DELETE", "/api/messages").status()).isEqualTo(204);
 
-        assertThat(mails("")).isEmpty();
+        assertThat(emails("")).isEmpty();
         send("kim@example.com", "new", "-");
         stop();
         start();
-        assertThat(mails("").valueStream().map(mail -> mail.path("subject").asString()))
+        assertThat(emails("").valueStream().map(received -> received.path("subject").asString()))
                 .containsExactly("new");
     }
 
@@ -355,12 +355,12 @@ class SesSimulatorTest {
     void emails_survive_a_restart() throws IOException {
         send("kim@example.com", "one", "-");
         send("kim@example.com", "two", "-");
-        var before = mails("");
+        var before = emails("");
         stop();
 
         start();
 
-        assertThat(mails("")).isEqualTo(before);
+        assertThat(emails("")).isEqualTo(before);
     }
 
     @ParameterizedTest
@@ -377,7 +377,7 @@ class SesSimulatorTest {
         assertThat(answer.status()).isEqualTo(status);
         assertThat(answer.header("x-amzn-ErrorType")).isEqualTo(type);
         assertThat(answer.body().path("message").asString()).isNotBlank();
-        assertThat(mails("")).isEmpty();
+        assertThat(emails("")).isEmpty();
     }
 
     @Test
@@ -405,7 +405,7 @@ class SesSimulatorTest {
         return simulator.call("POST", OUTBOUND, email(to, subject, text, null).toString());
     }
 
-    private static JsonNode mails(String query) {
+    private static JsonNode emails(String query) {
         return simulator.call("GET", "/api/messages" + query).body();
     }
 

@@ -23,7 +23,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     private static final Duration AHEAD_MAX = Duration.ofDays(90);
 
     /// An email delayed for longer stops withholding the bottles from the next lot.
-    private static final Duration MAIL_DELAY_MAX = Duration.ofDays(3);
+    private static final Duration EMAIL_DELAY_MAX = Duration.ofDays(3);
 
     // The bounds of one extension for a bank transfer that awaits a decision.
     private static final Duration TRANSFER_WAIT_MIN = Duration.ofMinutes(1);
@@ -34,7 +34,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         if (order.toldAt() == null) {
             order.markTold(at);
             skipClosedDays();
-            followMail();
+            followEmail();
         }
     }
 
@@ -42,7 +42,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     /// it is still unsent.
     ///
     /// @return whether the deadline moves, which it does when product-service has replied
-    boolean followMail() {
+    boolean followEmail() {
         if (order.origin() != OrderOrigin.BALLOT
                 || order.status() != OrderStatus.NOTPAYED
                 || order.offlinePayment() != null) {
@@ -55,7 +55,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
                 Collections.min(
                         List.of(
                                 Objects.requireNonNullElse(order.toldAt(), batch.now),
-                                order.placedAt().plus(MAIL_DELAY_MAX)));
+                                order.placedAt().plus(EMAIL_DELAY_MAX)));
         var end = QuietHours.deadline(from, window, batch.settings.law().zone());
         var later = QuietHours.isLong(window) ? batch.closedDays().postpone(end, from) : end;
         boolean moves =

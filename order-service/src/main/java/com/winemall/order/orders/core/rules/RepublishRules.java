@@ -166,7 +166,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
                 });
     }
 
-    /// @param item the name of the event's email in the audit's `due-mails` list
+    /// @param item the name of the event's email in the audit's `due-emails` list
     /// @param at the event time
     public record Republished(String item, Instant at, OrderEvent event) {}
 }

@@ -28,7 +28,7 @@ record TimeoutRules(Order order, OrderBatch batch) {
                             order.id() + " has not missed its payment deadline");
                 }
                 if (deadlines().skipClosedDays()
-                        || deadlines().followMail()
+                        || deadlines().followEmail()
                         || deadlines().awaitTransferDecision()) {
                     // The order ends then, unless product-service has extended its hold.
                     order.setDueAt(batch.askAgainAt());

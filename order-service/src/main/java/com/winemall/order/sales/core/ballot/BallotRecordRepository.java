@@ -19,7 +19,7 @@ public interface BallotRecordRepository {
 
     Lottery lottery();
 
-    /// Returns whether an order that was won after this time still waits for its mail.
+    /// Returns whether an order that was won after this time still waits for its email.
     boolean hasUntoldWinners(Instant since);
 
     Ballot progress();

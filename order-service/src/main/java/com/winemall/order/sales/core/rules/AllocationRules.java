@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An allocation admits the customers on the merchant's list. These are the rules that need the
 /// whole list of one wine; what one customer does with a share is in `LockedShare`. All wines of an
-/// offer have the same times, and share their [AllocationMailCollector].
+/// offer have the same times, and share their [AllocationEmailCollector].
 public final class AllocationRules implements AdmissionRules {
 
     /// The reminder is sent this long before the end, but not before half of the time has passed.
@@ -104,7 +104,7 @@ public final class AllocationRules implements AdmissionRules {
         var before = holdings().shareOf(share.customerId());
         list.put(share);
         if (share.removed()) {
-            // This customer has an order. The mail about a withdrawn offer would say that nothing
+            // This customer has an order. The email about a withdrawn offer would say that nothing
             // is owed.
             if (before != null && !before.removed()) {
                 list.note(Action.UNLISTED, share.customerId(), 0, staff);
@@ -123,7 +123,7 @@ public final class AllocationRules implements AdmissionRules {
 
     private void withdrawOffer(CustomerId customer) {
         if (areOffersOut()) {
-            mails().withdraw(customer);
+            emails().withdraw(customer);
         }
     }
 
@@ -243,11 +243,11 @@ public final class AllocationRules implements AdmissionRules {
                 return sale.now.plus(SaleTimes.RETURN_INTERVAL);
             }
             sendFirstOffers();
-            mails().offerAllWines();
+            emails().offerAllWines();
         }
         if (!sale.offers.reminded() && !sale.now.isBefore(reminderTime())) {
             setReminded(true);
-            mails().remind();
+            emails().remind();
         }
         return sale.offers.reminded() ? sale.plan.endsAt() : reminderTime();
     }
@@ -279,7 +279,7 @@ public final class AllocationRules implements AdmissionRules {
 
     private void offer(Share share) {
         if (areOffersOut() && !share.removed()) {
-            mails().offer(share.customerId());
+            emails().offer(share.customerId());
         }
     }
 
@@ -349,7 +349,7 @@ public final class AllocationRules implements AdmissionRules {
 
     @Override
     public void closeNow() {
-        // Customers were promised more time. A cancellation has a mail of its own.
+        // Customers were promised more time. A cancellation has an email of its own.
         if (!sale.isOver() && sale.current().cancellation() == null) {
             openShares().forEach(it -> withdrawOffer(it.customerId()));
         }
@@ -396,8 +396,8 @@ public final class AllocationRules implements AdmissionRules {
         list.draw(sale.current(), Action.GRANTED, customer, quantity, null);
     }
 
-    AllocationMailCollector mails() {
-        return sale.offer.listMails;
+    AllocationEmailCollector emails() {
+        return sale.offer.listEmails;
     }
 
     boolean areOffersOut() {

@@ -33,7 +33,7 @@ public final class LockedBallot {
     /// A ballot waits for days, so it looks for work this many times less often than an ended sale.
     private static final int IDLE_INTERVALS = 5;
 
-    /// A winner's mail that is stuck holds up the other entrants' mails only for this long.
+    /// A winner's email that is stuck holds up the other entrants' emails only for this long.
     private static final Duration WINNERS_LEAD_MAX = Duration.ofHours(1);
 
     private final LockedOffer offer;
@@ -316,7 +316,7 @@ public final class LockedBallot {
         return hasEnded() ? first.now : first.plan.endsAt();
     }
 
-    /// A cancellation has a mail of its own.
+    /// A cancellation has an email of its own.
     private boolean isCancelled(BallotEntry entry) {
         return IntStream.range(0, entry.units().size())
                 .allMatch(i ->

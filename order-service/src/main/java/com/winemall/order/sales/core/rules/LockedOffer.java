@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// All items of an offer in the transaction that has locked them. The caller stores each of them.
 public final class LockedOffer {
 
-    final AllocationMailCollector listMails = new AllocationMailCollector(this);
+    final AllocationEmailCollector listEmails = new AllocationEmailCollector(this);
 
     private final Function<SaleId, SaleRecordRepository> records;
     private List<LockedSale> items;
@@ -60,7 +60,7 @@ public final class LockedOffer {
 
     /// Does what concerns all wines. Call it once, after the transaction's last rule.
     public void finish() {
-        listMails.write();
+        listEmails.write();
         // Entrants keep the time to pay that they were shown, whatever the shop's setting becomes.
         if (openItem().isPresent() && !first().stored().isAllocation()) {
             items.forEach(it -> it.plan = it.plan.orPayableWithin(it.context.timeToPay()));

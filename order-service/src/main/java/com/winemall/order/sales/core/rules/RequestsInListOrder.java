@@ -22,7 +22,7 @@ record RequestsInListOrder(LockedSale sale, AllocationRules list) implements Gra
             var customer = share.customerId();
             if (share.requested() > 0
                     && holdings.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
-                list.mails()
+                list.emails()
                         .tell(ticket ->
                                 new SaleNotice.AllocationRequestNotGranted(
                                         sale.offer.first().id,

@@ -100,7 +100,7 @@ class DeliveryZonesTest {
     }
 
     @Test
-    void the_address_for_mails_has_the_town_and_a_foreign_country() {
+    void the_address_for_emails_has_the_town_and_a_foreign_country() {
         var address =
                 new Fulfilment.Address("Kim", "01", "69002", "1 rue Sala", null, "Lyon", "FR");
 

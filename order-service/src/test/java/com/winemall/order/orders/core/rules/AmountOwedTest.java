@@ -106,7 +106,7 @@ class AmountOwedTest {
         it.receive(it.withdrawals.keySet().iterator().next(), null, 0, false);
 
         assertThat(it.event(OrderAdjusted.class).promoCodeLapsed()).isEqualTo(promoCodeLapses);
-        assertThat(mailOf(it))
+        assertThat(emailOf(it))
                 .extracting(OrderRefunded::amount, OrderRefunded::repriced)
                 .containsExactly(refund, withheld);
     }
@@ -120,7 +120,7 @@ class AmountOwedTest {
                 locked.adjustments().refund(new AdjustOrder(ONE, 70_000L, "leaks", null, false)));
 
         assertThat(it.event(OrderAdjusted.class).promoCodeLapsed()).isFalse();
-        assertThat(mailOf(it))
+        assertThat(emailOf(it))
                 .extracting(
                         OrderRefunded::amount, OrderRefunded::repriced, OrderRefunded::deduction)
                 .containsExactly(70_000L, null, null);
@@ -348,7 +348,7 @@ class AmountOwedTest {
         return order.refunds.values().stream().map(Refund::amount).toList();
     }
 
-    private static OrderRefunded mailOf(StoredOrder order) {
+    private static OrderRefunded emailOf(StoredOrder order) {
         var asked = order.batch.refundCalls().getFirst();
         return order.then(it -> it.refunds().answered(asked, new Refunded()))
                 .event(OrderRefunded.class);

@@ -411,7 +411,7 @@ class LockedOrderTest {
     }
 
     @Test
-    void customers_cannot_write_words_into_their_own_mail() {
+    void customers_cannot_write_words_into_their_own_email() {
         assertThat(anOrder().order.cancellationBy(CUSTOMER, "why", "a link").message()).isNull();
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RepublishRulesTest {
 
     @Test
-    void an_order_that_is_not_paid_has_no_mails_to_republish() {
+    void an_order_that_is_not_paid_has_no_emails_to_republish() {
         assertThat(republished(anOrder().paymentRequested())).isEmpty();
         assertThat(republished(anOrder().authorized())).isEmpty();
     }

@@ -18,7 +18,7 @@ class WinnersTimeToPayTest {
     private final StoredOrder stored = StoredOrder.aWinOfABallot();
 
     @Test
-    void the_time_starts_with_the_first_report_of_the_mail() {
+    void the_time_starts_with_the_first_report_of_the_email() {
         var sent = NOON.plusSeconds(90);
         stored.paymentRequested().at(sent).then(it -> it.deadlines().told(sent));
         assertThat(extendHold()).isEqualTo(sent.plus(WINDOW));

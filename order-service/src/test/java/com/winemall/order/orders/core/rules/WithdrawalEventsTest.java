@@ -16,7 +16,7 @@ import com.winemall.order.orders.core.StoredOrder;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// Each step of a withdrawal has an event of a new version, from which the mail and the timeline
+/// Each step of a withdrawal has an event of a new version, from which the email and the timeline
 /// are made.
 class WithdrawalEventsTest {
 

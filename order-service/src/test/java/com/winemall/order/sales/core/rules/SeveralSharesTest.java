@@ -47,7 +47,7 @@ class SeveralSharesTest {
     private static final SaleId RED = StoredSale.ID;
     private static final SaleId WHITE = new SaleId(new UUID(1, 2));
 
-    /// The first item also has the time, and gets the mails.
+    /// The first item also has the time, and gets the emails.
     private final StoredSale red = item(RED, 0).at(NOON);
 
     private final StoredSale white = item(WHITE, 1);
@@ -235,7 +235,7 @@ class SeveralSharesTest {
     }
 
     @Test
-    void an_early_end_is_one_mail_that_names_no_wine() {
+    void an_early_end_is_one_email_that_names_no_wine() {
         open();
         changeShare(LEE, LockedShare::decline);
 

@@ -1,0 +1,86 @@
+package com.winemall.notification.content;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.order.Parcel;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Emails to a customer about the delivery, the pick-up or the return of a paid order.
+public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
+
+    /// @param corrected whether an earlier email had the wrong carrier or number
+    record OrderShipped(
+            OrderId orderId,
+            String carrier,
+            boolean corrected,
+            List<Parcel> parcels,
+            List<Line> lines)
+            implements FulfilmentEmail {
+
+        /// @return null for one parcel
+        public @Nullable Integer severalParcels() {
+            return parcels.size() > 1 ? parcels.size() : null;
+        }
+    }
+
+    /// @param byStaff true if staff changed the address, false if the customer did
+    /// @param deliveryAddress the new address, or null if the email must not show it
+    /// @param storeName the pick-up store, or null for a delivery
+    record AddressChanged(
+            OrderId orderId,
+            boolean byStaff,
+            @Personal @Nullable String deliveryAddress,
+            @Nullable LocalizedText storeName,
+            @Nullable LocalizedText storeAddress)
+            implements FulfilmentEmail {}
+
+    record ShipmentWithdrawn(OrderId orderId) implements FulfilmentEmail {}
+
+    /// @param code the pick-up code
+    /// @param reminder whether this is the second email about it
+    /// @param extended whether an earlier email had an earlier deadline
+    record OrderReady(
+            OrderId orderId,
+            String code,
+            LocalizedText storeName,
+            LocalizedText storeAddress,
+            LocalizedText storeHours,
+            Instant collectBy,
+            boolean reminder,
+            boolean extended)
+            implements FulfilmentEmail {
+
+        @Override
+        public EmailKind kind() {
+            return reminder ? EmailKind.PICKUP_REMINDER : EmailKind.ORDER_READY;
+        }
+    }
+
+    record StoreMoved(
+            OrderId orderId,
+            LocalizedText storeName,
+            LocalizedText storeAddress,
+            LocalizedText storeHours)
+            implements FulfilmentEmail {}
+
+    record ReadinessWithdrawn(OrderId orderId) implements FulfilmentEmail {}
+
+    record OrderCollected(OrderId orderId, Instant collectedAt) implements FulfilmentEmail {}
+
+    /// Confirms the receipt of a withdrawal with its content, date and time. Article 11a of
+    /// Directive 2011/83/EU demands this of a shop that takes withdrawals on its pages.
+    ///
+    /// @param fault the reported defect, or null for a change of mind
+    record WithdrawalConfirmed(
+            OrderId orderId, Line line, Instant requestedAt, @Nullable WithdrawalReason fault)
+            implements FulfilmentEmail {}
+
+    /// @param refused true if staff have refused it, and false if the customer keeps the wine
+    /// @param message the reason that staff wrote for the customer
+    record WithdrawalEnded(
+            OrderId orderId, Line line, boolean refused, @Personal @Nullable String message)
+            implements FulfilmentEmail {}
+}

@@ -1,0 +1,109 @@
+package com.winemall.notification.content;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReplenishmentId;
+import com.winemall.contracts.SecurityChange;
+import com.winemall.tokens.Role;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// Emails to the merchant and to the shop's staff.
+public sealed interface StaffEmail extends EmailContent {
+
+    /// Tells staff who have asked for it about a paid order. It contains no data about the
+    /// customer.
+    ///
+    /// @param storeName the pick-up location; null if the order is shipped or staff decide
+    record NewOrder(
+            OrderId orderId,
+            Amount total,
+            List<Line> lines,
+            @Nullable LocalizedText storeName,
+            boolean toAddress)
+            implements StaffEmail {
+
+        public NewOrder {
+            lines = List.copyOf(lines);
+        }
+    }
+
+    /// For the merchant.
+    record RefundFailed(OrderId orderId, Amount amount, String reason) implements StaffEmail {}
+
+    /// For the merchant.
+    ///
+    /// @param respondBy the deadline for evidence; absent if the provider names none
+    record PaymentDisputed(
+            OrderId orderId, Amount amount, String reason, @Nullable Instant respondBy)
+            implements StaffEmail {}
+
+    /// For the stock manager: no further request is made to the supplier.
+    ///
+    /// @param attempts the number of requests sent to the supplier
+    record ReplenishmentFailed(
+            ProductId productId,
+            ReplenishmentId replenishmentId,
+            LocalizedText title,
+            int quantity,
+            int attempts,
+            String lastError,
+            Instant failedAt)
+            implements StaffEmail {}
+
+    /// For the ad manager.
+    record AdSuspension(ProductId productId, LocalizedText title, Instant depletedAt)
+            implements StaffEmail {}
+
+    /// For the ad manager.
+    record AdResumption(ProductId productId, LocalizedText title, Instant backAt)
+            implements StaffEmail {}
+
+    /// @param unasked the services that did not respond
+    record DeadLetters(int total, List<Waiting> waiting, List<String> unasked)
+            implements StaffEmail {
+
+        public DeadLetters {
+            waiting = List.copyOf(waiting);
+            unasked = List.copyOf(unasked);
+        }
+
+        /// The dead letters of one consumer.
+        public record Waiting(
+                String service, String topic, String consumer, int letters, Instant oldestAt) {}
+    }
+
+    /// Tells an administrator of a change that an intruder would make.
+    ///
+    /// @param subjects the affected resources, such as an API key's name
+    /// @param roles the roles granted to the key or user
+    /// @param administrator the name of the account that has made or caused the change
+    record SecurityNotice(
+            SecurityChange change,
+            List<String> subjects,
+            List<Role> roles,
+            String administrator,
+            Instant at)
+            implements StaffEmail {
+
+        public SecurityNotice {
+            subjects = List.copyOf(subjects);
+            roles = List.copyOf(roles);
+        }
+    }
+
+    /// Tells an administrator that another program no longer gets its webhooks.
+    ///
+    /// @param host the host of the URL, whose path may be a secret
+    /// @param turnedOff whether the program has answered 410; otherwise the shop keeps trying
+    /// @param since the first of the calls that have failed in a row
+    record WebhookFailing(
+            UUID webhookId, String program, String host, boolean turnedOff, Instant since)
+            implements StaffEmail {}
+
+    /// Shows an administrator that emails arrive, and how they look.
+    record TestEmail() implements StaffEmail {}
+}

@@ -1,0 +1,17 @@
+package com.winemall.notification.email;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
+
+/// The recipient as known when the email is written.
+public sealed interface Addressee {
+
+    /// Address, name and language are read when the email is sent: they may change, and may not have
+    /// arrived from user-service yet.
+    record Customer(CustomerId id) implements Addressee {}
+
+    record Staff(String address) implements Addressee {}
+
+    /// An address that does not belong to a user yet, or that a user is about to give up.
+    record Address(String address, Language language) implements Addressee {}
+}

@@ -1,0 +1,121 @@
+package com.winemall.notification.email;
+
+import com.winemall.audit.AuditFacts;
+import com.winemall.audit.AuditRule;
+import com.winemall.audit.Invariant;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/// What the audit checks in the tables of this service.
+@Configuration(proxyBeanMethods = false)
+class EmailAudit {
+
+    @Bean
+    Invariant oneEmailForEachCause() {
+        return new Invariant(
+                AuditRule.EMAIL_IS_SENT_ONCE,
+                """
+                select m.id, m.id || ' was sent ' || m.sent_count || ' times'
+                from email m
+                where m.sent_count > 1
+                  and m.sent_count > 1 + (select count(*)
+                                          from email_resend r
+                                          where r.email_id = m.id)
+                """);
+    }
+
+    @Bean
+    Invariant leasesEnd() {
+        return new Invariant(
+                AuditRule.EMAIL_LEASE_ENDS,
+                """
+                select id, id || ' since ' || due_at
+                from email
+                where status = 'SENDING' and due_at < now() - :grace::interval
+                """);
+    }
+
+    @Bean
+    Invariant knownAddressesAreUsed() {
+        return new Invariant(
+                AuditRule.KNOWN_ADDRESS_IS_USED,
+                """
+                select m.id, m.id || ' since ' || m.due_at
+                from email m
+                join customer c on c.id = m.customer_id
+                where m.status = 'WAITING_FOR_ADDRESS' and m.due_at < :now - :grace::interval
+                """);
+    }
+
+    @Bean
+    Invariant failuresHaveReasons() {
+        return new Invariant(
+                AuditRule.FAILED_EMAIL_HAS_REASON,
+                """
+                select id, id::text
+                from email
+                where status in ('FAILED', 'IN_DOUBT', 'SUPPRESSED') and last_error is null
+                """);
+    }
+
+    /// The kinds of email written about each order. Whether an email was also sent is one of this
+    /// service's own checks.
+    ///
+    /// The length selects the causes that are an order itself, and not `<order id>/…`. If it is
+    /// compared with `=`, PostgreSQL expects very few rows, and reads all emails for each page.
+    @Bean
+    AuditFacts toldCustomers() {
+        return new AuditFacts(
+                "told-customers",
+                """
+                select cause as order_id, array_agg(distinct kind) as kinds, max(created_at) as since
+                from email
+                where cause > :after::text
+                  and (:all or cause = any(:ids::text[]))
+                  and length(cause) <= length(:after::text)
+                  and kind in ('PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT', 'OUT_OF_STOCK', 'REPLACEMENT_CANCELED',
+                               'ORDER_CANCELED', 'ORDER_TIMED_OUT', 'ORDER_PAID', 'ORDER_REFUNDED',
+                               'ORDER_SHIPPED')
+                group by cause
+                order by cause
+                limit :limit
+                """);
+    }
+
+    /// The emails about each paid order and each allocation, sent or not. They are named as
+    /// order-service names the emails that are due, with what tells two emails of a kind apart.
+    @Bean
+    AuditFacts writtenEmails() {
+        return new AuditFacts(
+                "written-emails",
+                """
+                select id, array(
+                           select concat_ws(' ', kind, case kind
+                               when 'ORDER_READY' then
+                                   floor(extract(epoch from (facts ->> 'collectBy')::timestamptz))::text
+                               when 'ORDER_SHIPPED' then facts #>> '{parcels,0,trackingNumber}'
+                               when 'ORDER_REFUNDED' then
+                                   (facts ->> 'amount') || ' '
+                                   || row_number() over (partition by kind, facts ->> 'amount')
+                               when 'WITHDRAWAL_CONFIRMED' then
+                                   floor(extract(epoch from (facts ->> 'requestedAt')::timestamptz) * 1000)::text
+                               when 'ALLOCATION_OFFERED' then customer_id::text end)
+                           from email
+                           where cause between wanted.id::text and wanted.id || '/z'
+                             and kind in (%1$s)) as items
+                from (select unnest(:ids::uuid[])
+                      union
+                      select left(cause, 36)::uuid
+                      from (select cause from email
+                            where :all and cause > :after::text || '/z' and kind in (%1$s)
+                            order by cause
+                            limit :limit) as page) as wanted (id)
+                order by id
+                """
+                        .formatted(
+                                """
+                                'ORDER_PAID', 'ORDER_READY', 'ORDER_SHIPPED', 'ORDER_COLLECTED',
+                                'ORDER_REFUNDED', 'WITHDRAWAL_CONFIRMED', 'ALLOCATION_OFFERED'
+                                """));
+    }
+}

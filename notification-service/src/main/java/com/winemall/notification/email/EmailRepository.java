@@ -1,0 +1,173 @@
+package com.winemall.notification.email;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.starter.IdGenerator;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Stores emails as rows of the table `email`. [UnsentEmailRepository] and [EmailRecipientRepository]
+/// change them while they wait, and `EmailClaimRepository` takes over when an email is sent.
+@Repository
+public class EmailRepository {
+
+    private final JdbcClient jdbc;
+    private final IdGenerator ids;
+    private final JsonMapper json = JsonMapper.builder().build();
+    private final Clock clock;
+
+    EmailRepository(JdbcClient jdbc, IdGenerator ids, Clock clock) {
+        this.jdbc = jdbc;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// Returns the id for an email that is about to be [written][#write].
+    public EmailId newId() {
+        return new EmailId(ids.next());
+    }
+
+    /// Writes emails in the transaction that makes their cause known, once for each kind, cause and
+    /// addressee. Rows are inserted in the order of their causes: instances that get the same
+    /// messages in a rebalance cannot deadlock. Their due times are a microsecond apart, so that
+    /// they are also claimed in that order.
+    ///
+    /// Staff are told of a cause only once, even if they have another address by the time that its
+    /// message arrives again.
+    ///
+    /// @return the emails that are new
+    public Set<EmailId> write(Collection<Email> emails) {
+        if (emails.isEmpty()) {
+            return Set.of();
+        }
+        return jdbc.sql(
+                        """
+                        insert into email (id, kind, cause, told_by, told_version, customer_id,
+                                          address, language, facts, status, due_at, asked_at,
+                                          expires_at, created_at, priority)
+                        select wanted.id, wanted.kind, wanted.cause, wanted.told_by,
+                               wanted.told_version, wanted.customer_id, wanted.address,
+                               wanted.language,
+                               case when c.has_left then %s else wanted.facts end,
+                               case when %s then 'WITHDRAWN'
+                                    when wanted.address is not null then 'PENDING'
+                                    when c.id is null then 'WAITING_FOR_ADDRESS'
+                                    when c.has_left then 'RECIPIENT_LEFT'
+                                    else 'PENDING'
+                               end,
+                               coalesce(wanted.due_at, :now + row_number() over written * interval '1 microsecond'),
+                               coalesce(wanted.due_at, :now), wanted.expires_at, :now,
+                               case when wanted.customer_id is null then wanted.priority
+                                    when recent.emails + row_number() over (
+                                             partition by wanted.customer_id order by wanted.id)
+                                         > :share then :beyondShare
+                                    when c.unconfirmed is not false
+                                        then greatest(wanted.priority, :unconfirmed)
+                                    else wanted.priority
+                               end
+                        from unnest(:ids::uuid[], :kinds::text[], :causes::text[],
+                                    :sources::text[], :versions::bigint[], :customers::uuid[],
+                                    :addresses::text[], :languages::text[], :contents::json[],
+                                    :dues::timestamptz[], :expiries::timestamptz[],
+                                    :priorities::integer[])
+                             as wanted (id, kind, cause, told_by, told_version, customer_id,
+                                        address, language, facts, due_at, expires_at, priority)
+                        left join customer c on c.id = wanted.customer_id
+                        cross join lateral (
+                            select count(*) as emails
+                            from (select from email
+                                  where customer_id = wanted.customer_id
+                                    and created_at > :now - interval '1 hour'
+                                  order by created_at desc
+                                  limit :share) as newest) as recent
+                        where (wanted.told_by is null or wanted.kind = any(:neverOutdated::text[])
+                               or not exists (select 1
+                                              from email newer
+                                              where newer.cause = wanted.cause
+                                                and newer.told_by = wanted.told_by
+                                                and newer.told_version > wanted.told_version))
+                          and (wanted.address is null or wanted.language is not null
+                               or not exists (select 1 from email told
+                                              where told.cause = wanted.cause and told.kind = wanted.kind))
+                        window written as (
+                            order by wanted.cause, wanted.told_version, wanted.customer_id, wanted.id)
+                        order by wanted.cause, wanted.told_version, wanted.customer_id, wanted.id
+                        on conflict on constraint email_once_for_cause_and_addressee do nothing
+                        returning id
+                        """
+                                .formatted(
+                                        EmailRetention.IMPERSONAL_FACTS,
+                                        OrderReminderRepository.isSettled("wanted", "0")))
+                .param("now", utc(clock.instant()))
+                .param("ids", texts(emails, Email::id))
+                .param("kinds", texts(emails, Email::kind))
+                .param("causes", texts(emails, Email::cause))
+                .param("sources", ofSource(emails, Email.Source::service))
+                .param("versions", ofSource(emails, Email.Source::version))
+                .param("customers", texts(emails, email -> customer(email.to())))
+                .param("addresses", texts(emails, email -> address(email.to())))
+                .param("languages", texts(emails, email -> language(email.to())))
+                .param("contents", texts(emails, email -> json.writeValueAsString(email.content())))
+                .param("dues", ofSchedule(emails, Email.Schedule::dueAt))
+                .param("expiries", ofSchedule(emails, Email.Schedule::expiresAt))
+                .param("priorities", texts(emails, email -> EmailPriority.of(email.kind()).rank))
+                .param("neverOutdated", texts(EmailKind.NEVER_OUTDATED, EmailKind::name))
+                .param("share", EmailPriority.SHARE_PER_HOUR)
+                .param("beyondShare", EmailPriority.BEYOND_SHARE.rank)
+                .param("unconfirmed", EmailPriority.UNCONFIRMED.rank)
+                .query(EmailRepository::id)
+                .set();
+    }
+
+    /// Stores what the provider reported about an email after it was sent.
+    public void addFeedback(EmailId id, String feedback) {
+        jdbc.sql("update email set last_error = :feedback where id = :id")
+                .param("feedback", feedback)
+                .param("id", id.value())
+                .update();
+    }
+
+    public static EmailId id(ResultSet row, int number) throws SQLException {
+        return new EmailId(row.getObject("id", UUID.class));
+    }
+
+    private static @Nullable String[] ofSource(
+            Collection<Email> emails, Function<Email.Source, Object> column) {
+        return texts(emails, email -> email.source() == null ? null : column.apply(email.source()));
+    }
+
+    private static @Nullable String[] ofSchedule(
+            Collection<Email> emails, Function<Email.Schedule, @Nullable Instant> column) {
+        return texts(emails, email -> email.schedule() == null ? null : column.apply(email.schedule()));
+    }
+
+    private static @Nullable CustomerId customer(Addressee addressee) {
+        return addressee instanceof Addressee.Customer(var id) ? id : null;
+    }
+
+    private static @Nullable String address(Addressee addressee) {
+        return switch (addressee) {
+            case Addressee.Customer _ -> null;
+            case Addressee.Staff(var address) -> address;
+            case Addressee.Address(var address, _) -> address;
+        };
+    }
+
+    /// Returns null for customers and staff, whose language is looked up when the email is sent.
+    private static @Nullable String language(Addressee addressee) {
+        return addressee instanceof Addressee.Address(_, var language) ? language.code() : null;
+    }
+}

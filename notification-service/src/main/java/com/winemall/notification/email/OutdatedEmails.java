@@ -1,0 +1,68 @@
+package com.winemall.notification.email;
+
+/// The SQL that tells which emails a later one has made untrue. Such an email is withdrawn if it still
+/// waits, and staff cannot send it again.
+public final class OutdatedEmails {
+
+    /// The kinds that tell a customer whether and where to collect an order.
+    private static final String BEFORE_PICKUP =
+            "'ORDER_READY', 'READINESS_WITHDRAWN', 'STORE_MOVED'";
+
+    /// The kinds that do nothing but say how to pay an order.
+    private static final String HOW_TO_PAY = "'PAYMENT_INSTRUCTIONS', 'PAYMENT_REQUEST_REVISED'";
+
+    /// The kinds that say that an order needs no payment any more.
+    private static final String PAID_OR_ENDED =
+            "'ORDER_PAID', 'ORDER_CANCELED', 'ORDER_TIMED_OUT', 'OUT_OF_STOCK'";
+
+    /// The kinds about orders that are checked before they are sent, as an SQL list.
+    /// `PAYMENT_REQUEST` is checked too, unless it announces a ballot win. [OrderReminderRepository]
+    /// withdraws the other payment requests.
+    public static final String CHECKED_KINDS = BEFORE_PICKUP + ", " + HOW_TO_PAY;
+
+    /// The kinds that wait while an email that they outdate is being sent, as an SQL list.
+    public static final String WAITING_KINDS =
+            "'SALE_CANCELLED', 'WAITLIST_CLOSED', 'ORDER_COLLECTED', " + HOW_TO_PAY;
+
+    /// A request to pay is outdated by a newer one, and by the payment or the end of its order. The
+    /// versions of two services need no comparison, because the saga reports only the first request
+    /// and the end of an order. In turn, the request that reopens an order outdates the
+    /// confirmation of its mistaken payment.
+    private static final String OUTDATES_REQUEST_TO_PAY =
+            """
+            (earlier.kind in (%s, 'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT', 'PAYMENT_REMINDER',
+                              'OFFLINE_PAYMENT_REMINDER')
+             or earlier.kind = 'MONEY_RECORDED' and earlier.facts ->> 'missing' is not null
+             or earlier.kind = 'ORDER_PAID' and later.kind = 'PAYMENT_INSTRUCTIONS')
+            and (later.told_by <> earlier.told_by or later.told_version > earlier.told_version)
+            """
+                    .formatted(HOW_TO_PAY);
+
+    /// The SQL condition that the email `later` makes the email `earlier` obsolete. The end of a
+    /// waitlist outdates the email about a position on it, a sale cancellation outdates the emails about
+    /// that sale, and a hand-over outdates the emails about how to collect that order.
+    ///
+    /// The causes of these emails begin with the id of the sale, campaign or order. A customer whom
+    /// the waitlist of a release has passed over can join it again, so that end outdates only the
+    /// email with the same cause. The waitlist of a campaign ends for good.
+    public static final String LATER_OUTDATES_EARLIER =
+            """
+            later.customer_id = earlier.customer_id
+            and split_part(later.cause, '/', 1) = split_part(earlier.cause, '/', 1)
+            and case when later.kind = 'SALE_CANCELLED'
+                         then earlier.kind in ('WAIT_STARTED', 'WAITLIST_CLOSED', 'ALLOCATION_OFFERED',
+                                               'ALLOCATION_REMINDER', 'ALLOCATION_REQUEST_NOT_GRANTED',
+                                               'BALLOT_LOST', 'BALLOT_ENTERED', 'BALLOT_LISTED')
+                              and later.facts ->> 'othersStay' is distinct from 'true'
+                     when later.kind = 'WAITLIST_CLOSED'
+                         then earlier.kind = 'WAIT_STARTED'
+                              and (later.cause = earlier.cause
+                                   or later.facts ->> 'forCoupon' = 'true')
+                     when later.kind = 'ORDER_COLLECTED' then earlier.kind in (%s)
+                     when later.kind in (%s, %s) then %s
+                     else false end
+            """
+                    .formatted(BEFORE_PICKUP, HOW_TO_PAY, PAID_OR_ENDED, OUTDATES_REQUEST_TO_PAY);
+
+    private OutdatedEmails() {}
+}

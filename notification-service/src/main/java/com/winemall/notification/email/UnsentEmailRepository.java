@@ -1,0 +1,113 @@
+package com.winemall.notification.email;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.order.InvoiceIssued;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.EmailKind;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Withdraws, rewrites and deletes queued emails. [OrderReminderRepository] has the changes that
+/// follow from the course of an order.
+@Repository
+public class UnsentEmailRepository {
+
+    /// Withdraws the emails that match the condition which is appended, unless the call to the
+    /// provider has begun.
+    static final String WITHDRAW =
+            """
+            update email
+            set status = 'WITHDRAWN', claim = null
+            where handed_at is null and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
+            """;
+
+    private final JdbcClient jdbc;
+    private final JsonMapper json = JsonMapper.builder().build();
+
+    UnsentEmailRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Withdraws a customer's unsent emails of one kind.
+    ///
+    /// @return how many were withdrawn
+    public int withdraw(CustomerId customer, EmailKind kind, String causePrefix) {
+        return jdbc.sql(
+                        WITHDRAW
+                                + "and customer_id = :customer and kind = :kind"
+                                + " and starts_with(cause, :prefix)")
+                .param("customer", customer.value())
+                .param("kind", kind.name())
+                .param("prefix", causePrefix)
+                .update();
+    }
+
+    /// Withdraws all unsent emails about this cause.
+    public void withdrawAll(String cause) {
+        jdbc.sql(WITHDRAW + "and cause = :cause").param("cause", cause).update();
+    }
+
+    /// Replaces the content of the emails about this cause that still wait.
+    public void rewrite(String cause, EmailContent content) {
+        jdbc.sql(
+                        "update email set facts = :content::json where cause = :cause and status = 'PENDING'")
+                .param("cause", cause)
+                .param("content", json.writeValueAsString(content))
+                .update();
+    }
+
+    /// Adds each order's first invoice to its confirmation, if that is still queued, and makes the
+    /// confirmation due. An invoice that already has its own email is a duplicate, and is skipped.
+    ///
+    /// @return the IDs of the enclosed invoices
+    public Set<UUID> encloseInConfirmations(List<InvoiceIssued> invoices, Instant now) {
+        return jdbc.sql(
+                        """
+                        update email paid
+                        set facts = (paid.facts::jsonb || jsonb_build_object(
+                                'invoiceNumber', invoice.number,
+                                'attachedInvoice', invoice.id))::json,
+                            due_at = least(paid.due_at, :now),
+                            asked_at = least(paid.asked_at, :now)
+                        from unnest(:ids::uuid[], :orders::text[], :numbers::text[])
+                             as invoice (id, order_id, number)
+                        where paid.cause = invoice.order_id and paid.kind = 'ORDER_PAID'
+                          and paid.attempts = 0 and paid.facts ->> 'invoiceNumber' is null
+                          and paid.status in ('WAITING_FOR_ADDRESS', 'PENDING')
+                          and not exists (select from email own
+                                          where own.cause = order_id || '/invoice/' || invoice.id)
+                        returning invoice.id
+                        """)
+                .param("ids", texts(invoices, InvoiceIssued::invoiceId))
+                .param("orders", texts(invoices, InvoiceIssued::orderId))
+                .param("numbers", texts(invoices, InvoiceIssued::number))
+                .param("now", utc(now))
+                .query((row, _) -> row.getObject("id", UUID.class))
+                .set();
+    }
+
+    /// Deletes those of these emails that still wait. Unlike withdrawing them, this leaves room for
+    /// another email about the same cause.
+    public void deleteWaiting(Collection<EmailId> ids) {
+        if (ids.isEmpty()) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        delete from email
+                        where id = any(:ids::uuid[]) and status in ('WAITING_FOR_ADDRESS', 'PENDING')
+                          and not exists (select from email_resend where email_id = email.id)
+                        """)
+                .param("ids", texts(ids, id -> id))
+                .update();
+    }
+}

@@ -1,8 +1,0 @@
-/// A mail is a row that is written in the transaction of its cause. This module writes, withdraws,
-/// finds and deletes these rows.
-@ApplicationModule(allowedDependencies = {"content"})
-@NullMarked
-package com.winemall.notification.mail;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.ApplicationModule;

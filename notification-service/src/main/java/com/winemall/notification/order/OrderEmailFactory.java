@@ -1,0 +1,261 @@
+package com.winemall.notification.order;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.Purchase;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.FulfilmentEmail;
+import com.winemall.notification.content.Line;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.OrderEmail;
+import com.winemall.notification.content.StaffEmail;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Pure functions from the events of orders to the content of emails.
+final class OrderEmailFactory {
+
+    private static final Pattern LINK =
+            Pattern.compile("[:@]|[\\p{L}\\p{N}]\\p{Cf}*[.。]\\p{Cf}*[\\p{L}\\p{N}]");
+
+    private OrderEmailFactory() {}
+
+    /// @return null if there is no email about this event
+    static @Nullable ToCustomer emailOf(OrderEvent event) {
+        return switch (event) {
+            case OrderEvent.OrderPaid it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new OrderEmail.OrderPaid(
+                                    it.orderId(),
+                                    it.bottles().count(),
+                                    new Amount(it.total()),
+                                    it.paidAt(),
+                                    contract(it.purchase())));
+            case OrderEvent.PaymentMethodChosen it ->
+                    new ToCustomer(it.customerId(), instructions(it));
+            case OrderEvent.PaymentRequestRevised it ->
+                    new ToCustomer(it.customerId(), revised(it));
+            case OrderEvent.MoneyRecorded it -> moneyRecorded(it);
+            case OrderEvent.OrderRefunded it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new OrderEmail.OrderRefunded(
+                                    it.orderId(),
+                                    new Amount(it.amount()),
+                                    it.settlement(),
+                                    it.message(),
+                                    lines(it.removed()),
+                                    lines(it.kept()),
+                                    amountIfAny(it.repriced()),
+                                    amountIfAny(it.deduction()),
+                                    amountIfAny(it.delivery()),
+                                    lines(Objects.requireNonNullElse(it.bought(), List.of()))));
+            case OrderEvent.OrderShipped it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new FulfilmentEmail.OrderShipped(
+                                    it.orderId(),
+                                    it.carrier(),
+                                    it.corrected(),
+                                    it.parcels(),
+                                    lines(it.lines())));
+            case OrderEvent.AddressChanged it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new FulfilmentEmail.AddressChanged(
+                                    it.orderId(),
+                                    it.byStaff(),
+                                    withoutLink(it.deliveryAddress()),
+                                    it.storeName(),
+                                    it.storeAddress()));
+            case OrderEvent.ShipmentWithdrawn it ->
+                    new ToCustomer(
+                            it.customerId(), new FulfilmentEmail.ShipmentWithdrawn(it.orderId()));
+            case OrderEvent.StoreMoved it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new FulfilmentEmail.StoreMoved(
+                                    it.orderId(),
+                                    it.storeName(),
+                                    it.storeAddress(),
+                                    it.storeHours()));
+            case OrderEvent.ReadinessWithdrawn it ->
+                    new ToCustomer(
+                            it.customerId(), new FulfilmentEmail.ReadinessWithdrawn(it.orderId()));
+            case OrderEvent.WithdrawalRequested it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new FulfilmentEmail.WithdrawalConfirmed(
+                                    it.orderId(),
+                                    line(it.line()),
+                                    it.requestedAt(),
+                                    it.reason() != null && it.reason().isShopsFault()
+                                            ? it.reason()
+                                            : null));
+            case OrderEvent.WithdrawalEnded it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new FulfilmentEmail.WithdrawalEnded(
+                                    it.orderId(), line(it.line()), it.refused(), it.message()));
+            case OrderEvent.OrderReady it -> new ToCustomer(it.customerId(), ready(it, false));
+            case OrderEvent.OrderCollected it ->
+                    new ToCustomer(
+                            it.customerId(),
+                            new FulfilmentEmail.OrderCollected(it.orderId(), it.collectedAt()));
+            case OrderEvent.OrderPlaced _,
+                    OrderEvent.PaymentExtended _,
+                    OrderEvent.PaymentPageOpened _,
+                    OrderEvent.PaymentAuthorized _,
+                    OrderEvent.PaymentTimedOut _,
+                    OrderEvent.OrderCancelRequested _,
+                    OrderEvent.OrderAdjusted _,
+                    OrderEvent.OrderDelivered _,
+                    OrderEvent.DeliveryWithdrawn _,
+                    OrderEvent.OrderAddedToBox _,
+                    OrderEvent.RefundFailed _,
+                    OrderEvent.PaymentDisputed _,
+                    OrderEvent.OrderUpdated _,
+                    OrderEvent.PaymentChargedBack _ ->
+                    null;
+        };
+    }
+
+    /// @return null if the merchant has nothing to do about this event
+    static @Nullable EmailContent forMerchant(OrderEvent event) {
+        if (event instanceof OrderEvent.RefundFailed it) {
+            return new StaffEmail.RefundFailed(it.orderId(), new Amount(it.amount()), it.reason());
+        }
+        return event instanceof OrderEvent.PaymentDisputed it
+                ? new StaffEmail.PaymentDisputed(
+                        it.orderId(), new Amount(it.amount()), it.reason(), it.respondBy())
+                : null;
+    }
+
+    static EmailContent newOrder(OrderEvent.OrderPaid paid) {
+        var purchase = paid.purchase();
+        var total = new Amount(paid.total());
+        return new StaffEmail.NewOrder(
+                paid.orderId(),
+                total,
+                lines(purchase.lines()),
+                purchase.storeName(),
+                purchase.toAddress());
+    }
+
+    /// Null if email programs could turn a part into a link: customers type the address themselves,
+    /// and may have signed up with another person's mailbox.
+    private static @Nullable String withoutLink(@Nullable String address) {
+        return address == null
+                        || LINK.matcher(Normalizer.normalize(address, Normalizer.Form.NFKC)).find()
+                ? null
+                : address;
+    }
+
+    static EmailContent reminderOf(OrderEvent.OrderReady ready) {
+        return ready(ready, true);
+    }
+
+    static EmailContent reminderOf(OrderEvent.PaymentMethodChosen choice) {
+        boolean byTransfer = choice.method() == PaymentMethod.TRANSFER;
+        return new OrderEmail.OfflinePaymentReminder(
+                choice.orderId(),
+                byTransfer,
+                choice.paymentDueAt(),
+                choice.code(),
+                byTransfer ? new Amount(choice.amount()) : null);
+    }
+
+    private static EmailContent instructions(OrderEvent.PaymentMethodChosen choice) {
+        return new OrderEmail.PaymentInstructions(
+                choice.orderId(),
+                choice.method() == PaymentMethod.TRANSFER,
+                new Amount(choice.amount()),
+                choice.paymentDueAt(),
+                choice.code(),
+                choice.storeName(),
+                choice.storeAddress(),
+                choice.storeHours(),
+                lines(choice.lines()));
+    }
+
+    private static EmailContent revised(OrderEvent.PaymentRequestRevised request) {
+        return new OrderEmail.PaymentRequestRevised(
+                request.orderId(),
+                request.method(),
+                request.amount() > 0 ? new Amount(request.amount()) : null,
+                request.paymentDueAt(),
+                request.code(),
+                request.newAccount());
+    }
+
+    /// The expected amount needs no email of its own, because the contract confirms it.
+    private static @Nullable ToCustomer moneyRecorded(OrderEvent.MoneyRecorded money) {
+        var email =
+                new OrderEmail.MoneyRecorded(
+                        money.orderId(),
+                        money.kind() == OrderEvent.MoneyRecorded.Kind.GIVEN_BACK,
+                        money.kind() == OrderEvent.MoneyRecorded.Kind.WITHDRAWN,
+                        new Amount(money.amount()),
+                        money.missing() > 0 ? new Amount(money.missing()) : null,
+                        money.surplus() > 0 ? new Amount(money.surplus()) : null,
+                        money.movedTo());
+        return email.isReceived()
+                        && money.missing() == 0
+                        && money.surplus() == 0
+                        && money.movedTo() == null
+                ? null
+                : new ToCustomer(money.customerId(), email);
+    }
+
+    private static EmailContent ready(OrderEvent.OrderReady order, boolean reminder) {
+        return new FulfilmentEmail.OrderReady(
+                order.orderId(),
+                order.code(),
+                order.storeName(),
+                order.storeAddress(),
+                order.storeHours(),
+                order.collectBy(),
+                reminder,
+                order.extended());
+    }
+
+    private static OrderEmail.OrderPaid.Contract contract(Purchase purchase) {
+        var vat = purchase.vat();
+        return new OrderEmail.OrderPaid.Contract(
+                lines(purchase.lines()),
+                new Amount(purchase.discount()),
+                amountIfAny(purchase.deliveryCost()),
+                purchase.storeName(),
+                purchase.storeAddress(),
+                purchase.toAddress(),
+                purchase.termsVersion(),
+                withoutLink(purchase.deliveryAddress()),
+                purchase.replaces(),
+                purchase.withdrawalDays(),
+                vat == null
+                        ? null
+                        : new OrderEmail.OrderPaid.Vat(
+                                vat.percent(), new Amount(vat.amount()), vat.export()));
+    }
+
+    static List<Line> lines(List<PricedLine> lines) {
+        return lines.stream().map(OrderEmailFactory::line).toList();
+    }
+
+    private static Line line(PricedLine line) {
+        return new Line(
+                line.title(), new Amount(line.unitPrice()), line.quantity(), line.packSize());
+    }
+
+    private static @Nullable Amount amountIfAny(@Nullable Long units) {
+        return units == null ? null : new Amount(units);
+    }
+
+    record ToCustomer(CustomerId customer, EmailContent content) {}
+}

@@ -1,0 +1,33 @@
+package com.winemall.notification.sending;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.email.EmailId;
+import java.time.Duration;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// An email that only this instance may send until its lease ends.
+///
+/// @param claim the lease's fencing token. Once another instance claims the email, the old token
+///   can no longer update it
+/// @param customer the customer ID; absent for staff
+/// @param content the JSON of a [EmailContent]
+/// @param attempts the number of attempts, including this one
+/// @param sendIn how long to wait after the claim before sending, to keep to the configured rate
+public record ClaimedEmail(
+        EmailId id,
+        UUID claim,
+        EmailKind kind,
+        String cause,
+        @Nullable CustomerId customer,
+        Recipient recipient,
+        String content,
+        int attempts,
+        Duration sendIn) {
+
+    public ClaimedEmail withContent(String other) {
+        return new ClaimedEmail(
+                id, claim, kind, cause, customer, recipient, other, attempts, sendIn);
+    }
+}

@@ -1,0 +1,447 @@
+package com.winemall.notification.sending;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.longs;
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.EmailPriority;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.email.EmailStatus;
+import com.winemall.notification.email.OrderReminderRepository;
+import com.winemall.notification.email.OutdatedEmails;
+import com.winemall.notification.provider.SendResult;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Languages;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Claims emails for sending, and stores the results.
+///
+/// The pace and the leases have the time of the database, which all instances share. While an email
+/// is SENDING, its `due_at` is the end of its lease. All other times come from the [Clock].
+@Repository
+class EmailClaimRepository implements RetentionPolicyProvider {
+
+    /// Claims are made every 250 ms (see [EmailDeliveryJob]). Slots are assigned far enough ahead to
+    /// last until the next claim.
+    private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
+
+    /// The SQL expression for the `facts` of an email to an unconfirmed address.
+    private static final String WITHOUT_CUSTOMERS_WORDS =
+            """
+            (facts::jsonb - 'deliveryAddress' - 'attachedInvoice'
+                          #- '{contract,deliveryAddress}')::json
+            """;
+
+    /// Selects and locks the due emails, each with its next status.
+    ///
+    /// Outdated emails are withdrawn here, because every attempt passes through this query, in
+    /// whatever order the messages arrived. An email that outdates another one waits while the other
+    /// is being sent, so that it cannot overtake it. This works because instances claim one after
+    /// the other, and see each other's claims.
+    ///
+    /// The first condition on `due_at` follows from the second, which cannot limit an index scan.
+    private static final String DUE =
+            """
+            select m.id, c.email, c.name, c.locale, c.unsubscribe_token, c.unclaimed,
+                   c.unconfirmed,
+                   case when c.has_left then 'RECIPIENT_LEFT'
+                        when m.expires_at <= :now or %3$s then 'WITHDRAWN'
+                        when (m.cause like '%%/notice/%%' or m.kind in (%4$s)
+                              or m.kind = 'PAYMENT_REQUEST' and not m.awaited)
+                             and exists (select 1
+                                         from email earlier, email later
+                                         where earlier.id = m.id and %1$s)
+                        then 'WITHDRAWN'
+                        when m.kind = any(:needingConsent::text[]) and c.id is not null
+                             and c.marketing_consent_at is null then 'WITHDRAWN'
+                        when c.minor and m.kind = any(:offers::text[]) then 'WITHDRAWN'
+                        when s.id is not null then 'SUPPRESSED'
+                        else 'SENDING'
+                   end as status,
+                   'a email to this address ' || s.detail || ', '
+                   || to_char(s.since at time zone 'UTC',
+                              'YYYY-MM-DD"T"HH24:MI:SS"Z"') as suppressed_because
+            from email m
+            left join customer c on c.id = m.customer_id
+            left join email_suppression s
+                   on s.address = lower(coalesce(m.address, c.email))
+                  and s.lifted_at is null
+            where m.status in ('PENDING', 'SENDING')
+              and m.handed_at is null
+              and m.priority in (%2$s) and m.due_at <= greatest(:now, now())
+              and m.due_at <= case m.status when 'SENDING' then now() else :now end
+              and m.kind = any(:kinds::text[])
+              and (m.kind not in (%5$s)
+                   or not exists (select 1
+                                  from email earlier, email later
+                                  where later.id = m.id
+                                    and earlier.status = 'SENDING' and %1$s))
+            order by m.priority, m.due_at
+            limit :max
+            for update of m skip locked
+            """
+                    .formatted(
+                            OutdatedEmails.LATER_OUTDATES_EARLIER,
+                            EmailPriority.RANKS,
+                            OrderReminderRepository.isSettled("m", "m.sent_count"),
+                            OutdatedEmails.CHECKED_KINDS,
+                            OutdatedEmails.WAITING_KINDS);
+
+    /// Claims one email for each free slot of the rate limit. Slots are evenly spaced, and an
+    /// unused one is lost, so no burst follows.
+    ///
+    /// Instances claim one after the other, under the lock of `email_pace`. Should the driver commit
+    /// [#BEGIN_CLAIM] separately, the locked row may differ from the one in this statement's
+    /// snapshot. It has then missed another claim, gets no `turn`, and claims nothing.
+    ///
+    /// An unconfirmed address may be a stranger's, so its emails leave out what the customer has
+    /// typed: the name, the delivery address, and an invoice, which has both.
+    ///
+    /// An order confirmation is retried without its invoice, so that a PDF cannot hold it up.
+    private static final String CLAIM =
+            """
+            with pace as materialized (select next_turn from email_pace where id for update),
+            turn as materialized (
+                select (extract(epoch from greatest(next_turn - clock_timestamp(), '0'))
+                        * 1e9)::bigint as wait_nanos
+                from pace
+                where next_turn = (select next_turn from email_pace where id)),
+            due as materialized (
+                select * from (%s) as candidate
+                limit coalesce((select greatest(1, (:aheadNanos - wait_nanos) / :slotNanos)
+                                from turn
+                                where wait_nanos < :aheadNanos), 0)),
+            claimed as (
+                update email m
+                set status = due.status,
+                    claim = case due.status when 'SENDING' then gen_random_uuid() end,
+                    attempts = m.attempts
+                               + case due.status when 'SENDING' then 1 else 0 end,
+                    facts = case when m.kind = 'ORDER_PAID' and m.attempts > 0
+                        then (m.facts::jsonb - 'invoiceNumber' - 'attachedInvoice')::json
+                        else m.facts end,
+                    last_error = coalesce(due.suppressed_because, m.last_error),
+                    due_at = clock_timestamp() + :lease * interval '1 millisecond'
+                from due
+                where m.id = due.id
+                returning m.id, m.claim, m.kind, m.cause, m.customer_id, m.facts,
+                          m.attempts, m.status, due.name, due.unconfirmed,
+                          coalesce(m.address, due.email) as address,
+                          due.unsubscribe_token, due.unclaimed,
+                          coalesce(due.locale, m.language) as language),
+            paced as (
+                update email_pace
+                set next_turn = greatest(next_turn, clock_timestamp())
+                                + slots * :slotNanos / 1000 * interval '1 microsecond'
+                from (select count(*) as slots from claimed where status = 'SENDING') as taken
+                where id and slots > 0)
+            select id, claim, kind, cause, customer_id, attempts, address, language,
+                   case when unconfirmed then %s else facts end as facts,
+                   case when not unconfirmed then name end as name,
+                   unsubscribe_token, unclaimed, wait_nanos
+            from claimed, turn
+            where status = 'SENDING'
+            """
+                    .formatted(DUE, WITHOUT_CUSTOMERS_WORDS);
+
+    /// Waits for the previous claim before [#CLAIM] takes its snapshot, so that concurrent claims
+    /// all succeed. Both statements share one round trip and one implicit transaction.
+    ///
+    /// It also makes PostgreSQL read the index of due emails in order. Its statistics lag behind
+    /// during a rush, and would make it sort the whole backlog for each claim.
+    private static final String BEGIN_CLAIM =
+            """
+            select set_config('enable_seqscan', 'off', true),
+                   set_config('enable_bitmapscan', 'off', true)
+            from email_pace where id for update;
+            """;
+
+    /// Withdraws the separate emails of the invoices that `finished` confirmations have delivered.
+    /// One that is locked is being claimed or dropped anyway.
+    private static final String WITHDRAW_ENCLOSED_INVOICES =
+            """
+            update email
+            set status = 'WITHDRAWN', last_error = 'sent with the order confirmation'
+            where id = any(array(
+                select fallback.id
+                from finished,
+                     lateral (select id, status from email
+                              where cause between finished.cause and finished.cause || '/z'
+                                and kind = 'INVOICE_ISSUED' and facts ->> 'number' = invoice
+                              limit 1
+                              for no key update skip locked) as fallback
+                where invoice is not null and fallback.status = 'PENDING'))
+            """;
+
+    private static final String SKIP_LOCKED = "skip locked";
+    private static final String WAIT_IF_LOCKED = "";
+
+    private final NamedParameterJdbcOperations statements;
+    private final JdbcClient jdbc;
+    private final EmailSettings settings;
+    private final CurrentSettings shop;
+    private final Duration slotLength;
+    private final EmailQuotaLimiter quotas;
+    private final Clock clock;
+
+    EmailClaimRepository(
+            NamedParameterJdbcOperations statements,
+            EmailSettings settings,
+            CurrentSettings shop,
+            Clock clock) {
+        this.statements = statements;
+        this.jdbc = JdbcClient.create(statements);
+        this.settings = settings;
+        this.shop = shop;
+        this.slotLength = Duration.ofNanos(Math.round(1e9 / settings.perSecond()));
+        this.quotas = new EmailQuotaLimiter(jdbc, settings, clock);
+        this.clock = clock;
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(quotas.retentionPolicy());
+    }
+
+    /// Claims emails that are due, as many as the rate and the caller allow. If an instance crashes
+    /// before it calls the provider, its emails are due again when its lease ends.
+    ///
+    /// Call this outside a transaction, so that no shared lock is held across a round trip.
+    List<ClaimedEmail> claim(int max) {
+        var parameters =
+                new MapSqlParameterSource()
+                        .addValue("kinds", EmailKind.NAMES.toArray(String[]::new))
+                        .addValue("needingConsent", EmailKind.NEEDING_CONSENT.toArray(String[]::new))
+                        .addValue("offers", texts(EmailKind.OFFERS, kind -> kind))
+                        .addValue("now", utc(clock.instant()))
+                        .addValue("max", max)
+                        .addValue("aheadNanos", SLOTS_AHEAD.toNanos())
+                        .addValue("slotNanos", slotLength.toNanos())
+                        .addValue("lease", settings.lease().toMillis());
+        var emails = statements.execute(BEGIN_CLAIM + CLAIM, parameters, this::readClaimed);
+        return quotas.withdrawExcess(Objects.requireNonNull(emails));
+    }
+
+    private List<ClaimedEmail> readClaimed(PreparedStatement statement) throws SQLException {
+        statement.execute();
+        statement.getMoreResults();
+        try (var rows = statement.getResultSet()) {
+            return new RowMapperResultSetExtractor<>(this::claimed).extractData(rows);
+        }
+    }
+
+    /// Records that the call to the provider starts. This must be committed before the call,
+    /// because from then on the provider may have the email, and no other instance may send it.
+    ///
+    /// Emails that are locked are skipped, because a statement that waits for a consumer while it
+    /// holds other emails can deadlock with it (see `EmailLockRepository`).
+    ///
+    /// @return the emails that may be sent: those that are still claimed, have not expired, and
+    ///   whose lease is long enough for the call
+    Set<EmailId> startSending(List<ClaimedEmail> emails) {
+        return updateStarted(emails, SKIP_LOCKED);
+    }
+
+    /// Like [#startSending], but waits if the email is locked.
+    boolean startSendingAlone(ClaimedEmail email) {
+        return !updateStarted(List.of(email), WAIT_IF_LOCKED).isEmpty();
+    }
+
+    private Set<EmailId> updateStarted(List<ClaimedEmail> emails, String ifLocked) {
+        return jdbc.sql(
+                        """
+                        with locked as materialized (
+                            select id from email where id = any(:ids::uuid[]) for no key update %s)
+                        update email m
+                        set handed_at = :now
+                        from unnest(:ids::uuid[], :claims::uuid[]) as sender (id, claim)
+                        join locked using (id)
+                        where m.id = sender.id and m.claim = sender.claim and m.status = 'SENDING'
+                          and m.due_at > clock_timestamp() + :timeout * interval '1 millisecond'
+                          and (m.expires_at is null or m.expires_at > :now)
+                        returning m.id
+                        """
+                                .formatted(ifLocked))
+                .param("ids", texts(emails, ClaimedEmail::id))
+                .param("claims", texts(emails, ClaimedEmail::claim))
+                .param("now", utc(clock.instant()))
+                .param("timeout", settings.sendTimeout().toMillis())
+                .query(EmailRepository::id)
+                .set();
+    }
+
+    /// Marks emails as IN_DOUBT if their lease ended during the call to the provider, which usually
+    /// means that their instance crashed. If the instance was only slow, it can still store its
+    /// result.
+    ///
+    /// @return their ids and kinds
+    List<InDoubt> findInDoubt() {
+        return jdbc.sql(
+                        """
+                        with overdue as materialized (
+                            select m.id, coalesce(c.has_left, false) as has_left
+                            from email m
+                            left join customer c on c.id = m.customer_id
+                            where m.status = 'SENDING'
+                              and m.handed_at is not null
+                              and m.due_at <= now()
+                            for update of m skip locked),
+                        changed as (
+                            update email m
+                            set status = case when has_left then 'RECIPIENT_LEFT' else 'IN_DOUBT' end,
+                                claim = case when has_left then null else m.claim end,
+                                handed_at = case when has_left then null else m.handed_at end,
+                                last_error = 'the sending instance crashed during the call to the provider at '
+                                             || to_char(m.handed_at at time zone 'UTC',
+                                                        'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')
+                            from overdue
+                            where m.id = overdue.id
+                            returning m.id, m.kind, m.status)
+                        select id, kind from changed where status = 'IN_DOUBT'
+                        """)
+                .query(RecordMapper.of(InDoubt.class))
+                .list();
+    }
+
+    /// Stores what came of attempts. Like [#startSending], it skips the emails that are locked.
+    ///
+    /// @return the emails that were still claimed
+    Set<EmailId> finish(List<Attempt> attempts) {
+        return updateFinished(attempts, SKIP_LOCKED);
+    }
+
+    /// Like [#finish], but waits if the email is locked.
+    boolean finishAlone(Attempt attempt) {
+        return !updateFinished(List.of(attempt), WAIT_IF_LOCKED).isEmpty();
+    }
+
+    private Set<EmailId> updateFinished(List<Attempt> attempts, String ifLocked) {
+        return jdbc.sql(
+                        """
+                        with locked as materialized (
+                            select id from email where id = any(:ids::uuid[]) for no key update %s),
+                        finished as (
+                            update email m
+                            set status = done.status,
+                                claim = null,
+                                handed_at = case done.status when 'IN_DOUBT' then m.handed_at end,
+                                due_at = :now + done.retry_in * interval '1 millisecond',
+                                language = done.language,
+                                subject = coalesce(done.subject, m.subject),
+                                sent_text = case when done.status in ('SENT', 'IN_DOUBT')
+                                                      and m.sent_text is distinct from ''
+                                                 then done.text else m.sent_text end,
+                                last_error = coalesce(done.error, m.last_error),
+                                message_id = coalesce(done.message_id, m.message_id),
+                                sent_count = m.sent_count
+                                             + case when done.status = 'SENT' then 1 else 0 end,
+                                sent_at = case when done.status = 'SENT' then :now else m.sent_at end
+                            from unnest(:ids::uuid[], :claims::uuid[], :statuses::text[],
+                                        :languages::text[], :subjects::text[], :errors::text[],
+                                        :messages::text[], :retries::bigint[], :texts::text[])
+                                 as done (id, claim, status, language, subject, error, message_id, retry_in,
+                                         text)
+                            join locked using (id)
+                            where m.id = done.id and m.claim = done.claim
+                            returning m.id, m.cause,
+                                      case when m.kind = 'ORDER_PAID' and m.status = 'SENT'
+                                           then m.facts ->> 'invoiceNumber' end as invoice),
+                        enclosed as (%s)
+                        select id from finished
+                        """
+                                .formatted(ifLocked, WITHDRAW_ENCLOSED_INVOICES))
+                .param("ids", texts(attempts, attempt -> attempt.email().id()))
+                .param("claims", texts(attempts, attempt -> attempt.email().claim()))
+                .param("now", utc(clock.instant()))
+                .param("statuses", texts(attempts, Attempt::status))
+                .param("languages", texts(attempts, it -> it.email().recipient().language().code()))
+                .param("subjects", texts(attempts, Attempt::subject))
+                .param("texts", texts(attempts, Attempt::text))
+                .param("errors", texts(attempts, Attempt::error))
+                .param("messages", texts(attempts, Attempt::messageId))
+                .param("retries", longs(attempts, attempt -> attempt.retryIn().toMillis()))
+                .query(EmailRepository::id)
+                .set();
+    }
+
+    private ClaimedEmail claimed(ResultSet row, int slot) throws SQLException {
+        var customer = row.getObject("customer_id", UUID.class);
+        var language = row.getString("language");
+        return new ClaimedEmail(
+                new EmailId(row.getObject("id", UUID.class)),
+                row.getObject("claim", UUID.class),
+                EmailKind.valueOf(row.getString("kind")),
+                row.getString("cause"),
+                customer == null ? null : new CustomerId(customer),
+                new Recipient(
+                        row.getString("address"),
+                        row.getString("name"),
+                        language == null
+                                ? settings.staffLanguageIn(shop.get())
+                                : shop.get().languageFor(Languages.closestTo(language)),
+                        row.getString("unsubscribe_token"),
+                        row.getBoolean("unclaimed")),
+                row.getString("facts"),
+                row.getInt("attempts"),
+                slotLength.multipliedBy(slot).plusNanos(row.getLong("wait_nanos")));
+    }
+
+    record InDoubt(EmailId id, String kind) {}
+
+    /// A finished attempt to send an email.
+    ///
+    /// @param subject the subject line; null if rendering failed
+    /// @param text the body kept for staff; null except for order emails
+    /// @param retryIn the delay until the next attempt; used only if the email was postponed
+    record Attempt(
+            ClaimedEmail email,
+            @Nullable String subject,
+            @Nullable String text,
+            SendResult result,
+            Duration retryIn) {
+
+        EmailStatus status() {
+            return switch (result) {
+                case SendResult.Sent _ -> EmailStatus.SENT;
+                case SendResult.Postponed _ -> EmailStatus.PENDING;
+                case SendResult.Failed _, SendResult.Bounced _ -> EmailStatus.FAILED;
+                case SendResult.InDoubt _ -> EmailStatus.IN_DOUBT;
+            };
+        }
+
+        private @Nullable String messageId() {
+            return result instanceof SendResult.Sent(var messageId) ? messageId : null;
+        }
+
+        @Nullable String error() {
+            return switch (result) {
+                case SendResult.Sent _ -> null;
+                case SendResult.Postponed(var reason) -> reason;
+                case SendResult.Failed(var reason) -> reason;
+                case SendResult.Bounced(var reason) -> reason;
+                case SendResult.InDoubt(var reason) -> reason;
+            };
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package com.winemall.notification.sending;
+
+import com.winemall.notification.email.EmailPriority;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.provider.RenderedEmail;
+import com.winemall.notification.provider.EmailGateway;
+import com.winemall.notification.provider.SendResult;
+import com.winemall.notification.sending.EmailClaimRepository.Attempt;
+import com.winemall.starter.database.commit.GroupCommit;
+import com.winemall.starter.jobs.LeasedJob;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.slf4j.spi.LoggingEventBuilder;
+import org.springframework.core.retry.RetryException;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
+import org.springframework.stereotype.Component;
+
+/// Sends the emails that are due: claims them, stores that the call to the provider starts, calls
+/// the provider, and stores the result.
+///
+/// Neither SES nor SMTP has an idempotency key, or can tell whether an email was sent. So an email
+/// whose instance crashes during the call, or whose answer is lost, becomes IN_DOUBT, and only an
+/// operator sends it again. An email whose instance crashes before the call is sent when its lease
+/// ends.
+@Component
+class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
+
+    static final int CALLS_MAX = 256;
+
+    private static final Logger log = LoggerFactory.getLogger(EmailDeliveryJob.class);
+
+    /// Calls start at multiples of this, so that several share a commit.
+    private static final Duration TICK = Duration.ofMillis(100);
+
+    private final EmailClaimRepository emails;
+    private final EmailWriter writer;
+    private final List<AttachmentClient> files;
+    private final EmailGateway gateway;
+    private final BounceListener bounces;
+    private final GroupCommit<ClaimedEmail, Boolean> starts;
+    private final GroupCommit<Attempt, Boolean> results;
+    private final EmailMetrics metrics;
+    private final Backoff backoff;
+    private final RetryTemplate retries;
+
+    EmailDeliveryJob(
+            EmailClaimRepository emails,
+            EmailWriter writer,
+            List<AttachmentClient> files,
+            EmailGateway gateway,
+            BounceListener bounces,
+            GroupCommit<ClaimedEmail, Boolean> starts,
+            GroupCommit<Attempt, Boolean> results,
+            EmailSettings settings,
+            EmailMetrics metrics,
+            Clock clock,
+            Backoff backoff) {
+        super("emails", CALLS_MAX, settings.lease(), clock);
+        this.emails = emails;
+        this.writer = writer;
+        this.files = files;
+        this.gateway = gateway;
+        this.bounces = bounces;
+        this.starts = starts;
+        this.results = results;
+        this.metrics = metrics;
+        this.backoff = backoff;
+        this.retries =
+                new RetryTemplate(
+                        RetryPolicy.builder()
+                                .maxRetries(Long.MAX_VALUE)
+                                .timeout(settings.lease())
+                                .delay(Duration.ofMillis(100))
+                                .multiplier(2)
+                                .maxDelay(Duration.ofSeconds(1))
+                                .build());
+    }
+
+    @Override
+    public String dueCondition() {
+        return """
+        exists (select from unnest(array[%s]) as known (priority)
+                where (select min(due_at) from email
+                       where status in ('PENDING', 'SENDING') and priority = known.priority)
+                      <= greatest(:now, now()))
+        """
+                .formatted(EmailPriority.RANKS);
+    }
+
+    @Override
+    public boolean isTransactional() {
+        return false;
+    }
+
+    @Override
+    protected List<ClaimedEmail> lease(Instant now, Instant until, int max) {
+        return emails.claim(max);
+    }
+
+    /// The lease has the database's time, and [EmailClaimRepository#startSending] checks it.
+    @Override
+    protected boolean mayCall(Instant leaseEnd) {
+        return true;
+    }
+
+    @Override
+    protected Object idOf(ClaimedEmail email) {
+        return email.id();
+    }
+
+    @Override
+    protected void call(ClaimedEmail email) {
+        try {
+            Thread.sleep(TICK.multipliedBy(Math.ceilDiv(email.sendIn().toNanos(), TICK.toNanos())));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        var rendered = render(email);
+        if (rendered == null) {
+            finish(email, null, new SendResult.Failed("could not be rendered"));
+            return;
+        }
+        try {
+            var complete = rendered;
+            for (var client : files) {
+                complete = complete.with(client.of(email));
+            }
+            send(email, complete);
+        } catch (AttachmentClient.UnavailableException e) {
+            finish(email, rendered, new SendResult.Postponed(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void send(ClaimedEmail email, RenderedEmail rendered) {
+        if (starts.commit(email) || emails.startSendingAlone(email)) {
+            finish(email, rendered, metrics.timed(() -> gateway.send(rendered)));
+        } else {
+            logged(email, Level.WARN)
+                    .log("email claim expired before sending, or email was withdrawn");
+        }
+    }
+
+    private @Nullable RenderedEmail render(ClaimedEmail email) {
+        try {
+            return writer.write(email);
+        } catch (RuntimeException e) {
+            logged(email, Level.ERROR).setCause(e).log("email could not be rendered");
+            return null;
+        }
+    }
+
+    /// Stores the result, and retries while the database is down. That is safe until the lease
+    /// ends, because no other instance can claim the email before then.
+    private void finish(ClaimedEmail email, @Nullable RenderedEmail rendered, SendResult result) {
+        var attempt = attempt(email, rendered, result);
+        try {
+            if (!retries.<Boolean>execute(() -> store(attempt))) {
+                logged(email, Level.WARN).log("email result ignored: claimed by another instance");
+                return;
+            }
+        } catch (RetryException e) {
+            logged(email, Level.ERROR).setCause(e).log("email result could not be stored");
+            return;
+        }
+        metrics.count(attempt.status(), email.kind().name());
+        switch (attempt.result()) {
+            case SendResult.Sent(var messageId) ->
+                    logged(email, Level.INFO).addKeyValue("messageId", messageId).log("email sent");
+            case SendResult.Postponed(var reason) ->
+                    logged(email, Level.WARN)
+                            .addKeyValue("attempts", email.attempts())
+                            .addKeyValue("retryIn", attempt.retryIn())
+                            .addKeyValue("reason", reason)
+                            .log("email not sent; will be retried");
+            case SendResult.Failed(var reason) ->
+                    logged(email, Level.ERROR).addKeyValue("reason", reason).log("email failed");
+            case SendResult.Bounced(var reason) ->
+                    logged(email, Level.WARN).addKeyValue("reason", reason).log("email bounced");
+            case SendResult.InDoubt(var reason) ->
+                    logged(email, Level.WARN)
+                            .addKeyValue("reason", reason)
+                            .log("email in doubt: the provider may have sent it");
+        }
+    }
+
+    /// @return whether the email was still claimed
+    private boolean store(Attempt attempt) {
+        if (attempt.result() instanceof SendResult.Bounced(var reason)) {
+            bounces.bounced(attempt.email().id(), attempt.email().recipient().address(), reason);
+        }
+        return results.commit(attempt) || emails.finishAlone(attempt);
+    }
+
+    private Attempt attempt(ClaimedEmail email, @Nullable RenderedEmail rendered, SendResult result) {
+        var subject = rendered == null ? null : rendered.subject();
+        var text = rendered == null ? null : rendered.textForStaff();
+        if (!(result instanceof SendResult.Postponed(var reason))) {
+            return new Attempt(email, subject, text, result, Duration.ZERO);
+        }
+        if (email.attempts() >= backoff.attemptsMax()) {
+            var failed =
+                    new SendResult.Failed(
+                            "failed after %d attempts: %s".formatted(email.attempts(), reason));
+            return new Attempt(email, subject, text, failed, Duration.ZERO);
+        }
+        var retryIn = backoff.after(email.attempts(), ThreadLocalRandom.current().nextDouble());
+        return new Attempt(email, subject, text, result, retryIn);
+    }
+
+    private static LoggingEventBuilder logged(ClaimedEmail email, Level level) {
+        return log.atLevel(level)
+                .addKeyValue("emailId", email.id())
+                .addKeyValue("kind", email.kind())
+                .addKeyValue(email.kind().isAboutOrder() ? "orderId" : "cause", email.cause());
+    }
+}

@@ -1,0 +1,124 @@
+package com.winemall.notification.sending;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+
+import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.email.EmailId;
+import com.winemall.notification.email.EmailPriority;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailSettings;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.security.FixedWindowCounter;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Limits the emails that a customer can cause in a day without paying, for example by ordering a
+/// wine that is sold out. This protects a stranger whose address was used to sign up, and the
+/// shop's daily quota at its email provider.
+///
+/// A withheld email keeps its row, so the audit finds it and support can see why it was not sent.
+final class EmailQuotaLimiter {
+
+    /// All unconfirmed addresses that differ only in dots and `+tags` share this many emails.
+    static final int UNCONFIRMED_MAX = 10;
+
+    private final JdbcClient jdbc;
+    private final EmailSettings settings;
+    private final FixedWindowCounter counted;
+
+    EmailQuotaLimiter(JdbcClient jdbc, EmailSettings settings, Clock clock) {
+        this.jdbc = jdbc;
+        this.settings = settings;
+        var table = new FixedWindowCounter.Table("email_quota", "holder", "bytea", "emails");
+        this.counted = new FixedWindowCounter(jdbc, clock, table, Duration.ofDays(1));
+    }
+
+    /// Counts the emails to unconfirmed addresses and those beyond a customer's share, and withdraws
+    /// those that exceed their quota. Retries, and emails that staff send again, do not count.
+    ///
+    /// @param claimed the emails that this instance has just claimed
+    /// @return the emails that may be sent
+    List<ClaimedEmail> withdrawExcess(List<ClaimedEmail> claimed) {
+        if (claimed.isEmpty()) {
+            return claimed;
+        }
+        var limited = limitedOf(claimed);
+        Map<String, Integer> emails = new HashMap<>();
+        limited.forEach(email -> emails.merge(email.holder(), 1, Integer::sum));
+        var totals = new HashMap<>(counted.add(emails));
+        Set<EmailId> excess = new HashSet<>();
+        for (var email : limited) {
+            int max = email.isUnconfirmed() ? UNCONFIRMED_MAX : settings.beyondShareMax();
+            int earlierEmails = totals.merge(email.holder(), -1, Integer::sum);
+            if (earlierEmails >= max) {
+                excess.add(email.id());
+            }
+        }
+        if (!excess.isEmpty()) {
+            withdraw(excess);
+        }
+        return claimed.stream().filter(email -> !excess.contains(email.id())).toList();
+    }
+
+    RetentionPolicy retentionPolicy() {
+        return counted.retentionPolicy();
+    }
+
+    /// Returns the emails that count, newest first.
+    private List<LimitedEmail> limitedOf(List<ClaimedEmail> claimed) {
+        return jdbc.sql(
+                        """
+                        select m.id, c.unconfirmed, sha256(convert_to(
+                                   case when c.unconfirmed
+                                        then regexp_replace(lower(c.email), '[+][^@]*|[.]', '', 'g')
+                                        else c.id::text
+                                   end, 'UTF8')) as holder
+                        from email m
+                        join customer c on c.id = m.customer_id
+                        where m.id = any(:ids::uuid[])
+                          and (c.unconfirmed or m.priority = :beyondShare)
+                          and m.kind <> all(:alwaysSent::text[])
+                          and m.attempts = 1
+                          and not exists (select from email_resend where email_id = m.id)
+                        order by m.id desc
+                        """)
+                .param("ids", texts(claimed, ClaimedEmail::id))
+                .param("beyondShare", EmailPriority.BEYOND_SHARE.rank)
+                .param("alwaysSent", texts(EmailKind.ALWAYS_SENT, kind -> kind))
+                .query((row, number) ->
+                        new LimitedEmail(
+                                EmailRepository.id(row, number),
+                                row.getBoolean("unconfirmed"),
+                                FixedWindowCounter.keyOf(row.getBytes("holder"))))
+                .list();
+    }
+
+    /// Waiting for a locked email could deadlock, so that one is left for its next attempt.
+    private void withdraw(Set<EmailId> emails) {
+        jdbc.sql(
+                        """
+                        update email m
+                        set status = 'WITHDRAWN', claim = null, attempts = 0,
+                            last_error = 'too many emails in one day to '
+                                || case when c.unconfirmed then 'an unconfirmed address'
+                                        else 'this customer' end
+                        from customer c
+                        where c.id = m.customer_id
+                          and m.id = any(array(select id from email
+                                               where id = any(:ids::uuid[])
+                                                 and claim is not null and attempts = 1
+                                               for no key update skip locked))
+                        """)
+                .param("ids", texts(emails, id -> id))
+                .update();
+    }
+
+    /// @param holder the key of the mailbox or the customer that the email counts against
+    private record LimitedEmail(EmailId id, boolean isUnconfirmed, String holder) {}
+}

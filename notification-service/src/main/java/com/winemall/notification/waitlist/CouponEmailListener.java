@@ -1,0 +1,69 @@
+package com.winemall.notification.waitlist;
+
+import com.winemall.contracts.coupon.CouponEvent;
+import com.winemall.contracts.topic.Topics;
+import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.OfferEmail;
+import com.winemall.notification.email.Addressee;
+import com.winemall.notification.email.Email;
+import com.winemall.notification.email.EmailListener;
+import com.winemall.notification.email.EmailRepository;
+import com.winemall.notification.email.EmailRetention;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/// Writes emails to customers on a campaign's waitlist. A customer who gets a coupon at once gets no
+/// email, because the response to the claim contains the code.
+@Component
+class CouponEmailListener extends EmailListener<CouponEvent> {
+
+    private final EmailRepository emails;
+
+    CouponEmailListener(EmailRepository emails, EmailRetention retention) {
+        super(Topics.COUPON_EVENTS, "coupons", retention);
+        this.emails = emails;
+    }
+
+    @Override
+    protected void handle(List<CouponEvent> events) {
+        emails.write(events.stream().flatMap(this::emails).toList());
+    }
+
+    /// The cause contains the version: a coupon that is given back and assigned again is a new one.
+    private Stream<Email> emails(CouponEvent event) {
+        return switch (event) {
+            case CouponEvent.CouponAssigned it when it.fromWaitlist() ->
+                    Stream.of(
+                            new Email(
+                                    emails.newId(),
+                                    it.campaignId() + "/coupon/" + it.version(),
+                                    null,
+                                    new Addressee.Customer(it.customerId()),
+                                    new OfferEmail.CouponArrived(
+                                            it.campaignName(), it.couponCode(), it.validUntil()),
+                                    new Email.Schedule(it.at(), it.validUntil())));
+            case CouponEvent.CouponWaitlisted it when it.campaignName() != null ->
+                    aboutWaitlist(
+                            it,
+                            new OfferEmail.WaitStarted(
+                                    it.campaignName(), it.position(), "/coupons", true, null));
+            case CouponEvent.CouponWaitlistLeft it when it.closed() ->
+                    aboutWaitlist(it, new OfferEmail.WaitlistClosed(it.campaignName(), true, null));
+            case CouponEvent.CouponAssigned _,
+                    CouponEvent.CouponWaitlisted _,
+                    CouponEvent.CouponWaitlistLeft _ ->
+                    Stream.empty();
+        };
+    }
+
+    private Stream<Email> aboutWaitlist(CouponEvent event, EmailContent content) {
+        return Stream.of(
+                new Email(
+                        emails.newId(),
+                        event.campaignId() + "/notice/" + event.version(),
+                        null,
+                        new Addressee.Customer(event.customerId()),
+                        content));
+    }
+}

@@ -1,0 +1,30 @@
+package com.winemall.notification.sending;
+
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.springframework.boot.test.context.TestComponent;
+
+/// Lets a test wait for emails without waiting for the next run of the sender's polling job.
+@TestComponent
+public class EmailSending {
+
+    private final EmailDeliveryJob sender;
+
+    EmailSending(EmailDeliveryJob sender) {
+        this.sender = sender;
+    }
+
+    /// Waits for a condition, and sends the emails that are due whenever it does not hold yet.
+    public ConditionFactory await() {
+        return Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(40))
+                .conditionEvaluationListener(condition -> {
+                    if (!condition.isSatisfied()) {
+                        sender.handleDue(sender.batchMax());
+                    }
+                });
+    }
+}
