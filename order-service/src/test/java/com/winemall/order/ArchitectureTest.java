@@ -11,7 +11,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -21,19 +20,15 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
-import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.order.orders.OrderChangeService;
 import com.winemall.order.orders.OrderRepository;
 import com.winemall.order.orders.core.Internal;
-import com.winemall.order.orders.core.order.OrderOrigin;
-import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.sales.SaleChangeService;
 import com.winemall.order.sales.SaleRepository;
-import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.test.ArchitectureRules;
 import com.winemall.tokens.Grade;
@@ -47,13 +42,6 @@ import org.springframework.modulith.core.ApplicationModules;
 class ArchitectureTest {
 
     private static final String CORE = "com.winemall.order.orders.core..";
-
-    private static final DescribedPredicate<JavaClass> HAVE_WIRE_NAMES =
-            JavaClass.Predicates.belongToAnyOf(
-                    OrderStatus.class,
-                    OrderOrigin.class,
-                    WhenOutOfStock.class,
-                    AllocationLogEntry.Action.class);
 
     @ArchTest static final ArchTests RULES = ArchTests.in(ArchitectureRules.class);
 
@@ -197,17 +185,6 @@ class ArchitectureTest {
                     .callMethodWhere(
                             target(owner(type(SaleRepository.class)))
                                     .and(target(nameMatching("store|lock.*"))));
-
-    /// Some constants of these enums have another name in tables and on the wire, which only their
-    /// `toString` and `of` know.
-    @ArchTest
-    static final ArchRule RENAMED_CONSTANTS_ARE_MAPPED =
-            noClasses()
-                    .that(DescribedPredicate.not(HAVE_WIRE_NAMES))
-                    .should()
-                    .callMethodWhere(
-                            target(owner(HAVE_WIRE_NAMES))
-                                    .and(target(nameMatching("name|valueOf"))));
 
     /// A module uses only the modules that its `package-info` allows, and only their API.
     @Test

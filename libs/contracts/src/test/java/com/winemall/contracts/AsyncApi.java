@@ -77,7 +77,7 @@ final class AsyncApi {
         components.putObject("messageTraits").set("cloudEvent", cloudEvent());
         var schemas = components.putObject("schemas");
         Vocabulary.parts()
-                .forEach(part -> schemas.set(Vocabulary.nameOf(part), Schemas.ofPart(part)));
+                .forEach(part -> schemas.set(part.getSimpleName(), Schemas.ofPart(part)));
         return document;
     }
 

@@ -93,7 +93,7 @@ final class Schemas {
         }
         var plain = PLAIN.get(type);
         if (plain == null) {
-            return reference("components/schemas", Vocabulary.nameOf((Class<?>) type));
+            return reference("components/schemas", ((Class<?>) type).getSimpleName());
         }
         var words = plain.split(":", 2);
         var schema = JSON.createObjectNode().put("type", words[0]);
@@ -110,13 +110,13 @@ final class Schemas {
         if (!schema.has("$ref")) {
             return schema.put("description", description);
         }
-        var wrapped = titled(Vocabulary.nameOf((Class<?>) type));
+        var wrapped = titled(((Class<?>) type).getSimpleName());
         wrapped.putArray("allOf").add(schema);
         return wrapped.put("description", description);
     }
 
     private static ObjectNode describedBy(Class<?> type, ObjectNode schema) {
-        return titled(Vocabulary.nameOf(type))
+        return titled(type.getSimpleName())
                 .setAll(schema)
                 .put("description", DocComment.of(type).text());
     }

@@ -31,14 +31,9 @@ final class Vocabulary {
 
     /// The ids, enums and records inside messages, sorted by name.
     static Set<Class<?>> parts() {
-        Set<Class<?>> parts = new TreeSet<>(Comparator.comparing(Vocabulary::nameOf));
+        Set<Class<?>> parts = new TreeSet<>(Comparator.comparing(Class::getSimpleName));
         messages().forEach(message -> collectParts(message, parts));
         return parts;
-    }
-
-    /// Returns the name that generated code gives to a type inside messages.
-    static String nameOf(Class<?> part) {
-        return part.isAnnotationPresent(WireName.class) ? Topic.nameOf(part) : part.getSimpleName();
     }
 
     static List<Class<?>> ids() {

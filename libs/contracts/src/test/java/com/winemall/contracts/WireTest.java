@@ -91,7 +91,7 @@ class WireTest {
         Map<String, List<String>> words = new LinkedHashMap<>();
         for (var word : Vocabulary.words()) {
             words.put(
-                    Vocabulary.nameOf(word),
+                    word.getSimpleName(),
                     Arrays.stream(word.getEnumConstants())
                             .map(constant -> JSON.valueToTree(constant).stringValue())
                             .toList());

@@ -12,7 +12,7 @@ import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolState;
-import com.winemall.firstcome.pool.PoolStatistics.Second;
+import com.winemall.firstcome.pool.PoolStatistics.PoolSecond;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
@@ -111,7 +111,7 @@ class AdvancedClockIT {
         var counted = statistics.of(pool);
         assertThat(counted.totals()).isEqualTo(Map.of("requests", 2L, "admitted", 2L));
         assertThat(counted.series())
-                .extracting(Second::at)
+                .extracting(PoolSecond::at)
                 .map(at -> ChronoUnit.HOURS.between(opening.minusSeconds(1), at))
                 .containsExactly(0L, 1L);
     }

@@ -2,7 +2,6 @@ package com.winemall.order.shop;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.shop.UserClient.User;
 import com.winemall.starter.clients.ServiceClientFactory;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AddresseeLookupApi;

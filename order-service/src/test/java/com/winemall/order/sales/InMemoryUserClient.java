@@ -3,7 +3,6 @@ package com.winemall.order.sales;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
 import com.winemall.order.shop.UserClient;
-import com.winemall.order.shop.UserClient.User;
 import com.winemall.order.shop.UserDirectoryClient;
 import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
 import com.winemall.starter.clients.api.DirectoryApi.UserFilter;

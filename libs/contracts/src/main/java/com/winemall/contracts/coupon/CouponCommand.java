@@ -5,7 +5,6 @@ import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WireName;
 
 /// A saga command for an order's coupon.
 public sealed interface CouponCommand extends Message {
@@ -22,7 +21,6 @@ public sealed interface CouponCommand extends Message {
     }
 
     /// Check whether the customer could use the coupon now. Other orders may use it meanwhile.
-    @WireName("CheckCoupon")
     record CheckCoupon(
             CommandId commandId, OrderId orderId, CustomerId customerId, PromoCode promoCode)
             implements CouponCommand {}
@@ -30,7 +28,6 @@ public sealed interface CouponCommand extends Message {
     /// Redeem the coupon for the order.
     ///
     /// @param subtotal the price of all lines in minor units, from which the discount is calculated
-    @WireName("RedeemCoupon")
     record RedeemCoupon(
             CommandId commandId,
             OrderId orderId,
@@ -41,7 +38,6 @@ public sealed interface CouponCommand extends Message {
 
     /// Compensating command. The order was cancelled: make the coupon usable again. Also valid if
     /// `RedeemCoupon` has not arrived.
-    @WireName("ReturnCoupon")
     record ReturnCoupon(CommandId commandId, OrderId orderId, PromoCode promoCode)
             implements CouponCommand {}
 }

@@ -4,7 +4,6 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,6 @@ public sealed interface CouponEvent extends Message {
     }
 
     /// A user received a coupon, at once or after waiting on the waitlist.
-    @WireName("CouponAssigned")
     record CouponAssigned(
             CampaignId campaignId,
             CustomerId customerId,
@@ -41,7 +39,6 @@ public sealed interface CouponEvent extends Message {
     /// @param position the 1-based waitlist position
     /// @param campaignName the campaign name; present only when the user has just joined, not
     ///   when the waitlist has moved
-    @WireName("CouponWaitlisted")
     record CouponWaitlisted(
             CampaignId campaignId,
             CustomerId customerId,
@@ -54,7 +51,6 @@ public sealed interface CouponEvent extends Message {
     /// A user has left the waitlist without a coupon.
     ///
     /// @param closed whether the campaign ended; otherwise the user left
-    @WireName("CouponWaitlistLeft")
     record CouponWaitlistLeft(
             CampaignId campaignId,
             CustomerId customerId,

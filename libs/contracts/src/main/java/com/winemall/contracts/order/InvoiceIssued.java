@@ -3,7 +3,6 @@ package com.winemall.contracts.order;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// @param number the invoice or credit note number, as printed
 /// @param total the total including VAT, in minor units; positive for credit notes too
 /// @param corrects the number of the invoice that it corrects or replaces; otherwise absent
-@WireName("InvoiceIssued")
 public record InvoiceIssued(
         UUID invoiceId,
         String number,

@@ -15,7 +15,6 @@ import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.contracts.WireName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +44,6 @@ public sealed interface OrderEvent extends Message {
     /// @param zone the shop's time zone, such as Asia/Seoul; a window of an hour or more never ends
     ///   at night there
     /// @param won true if the order was won in a ballot, and otherwise absent
-    @WireName("OrderPlaced")
     record OrderPlaced(
             OrderId orderId,
             long version,
@@ -76,7 +74,6 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param paymentDueAt the new deadline
     /// @param heldUntil when the stock hold expires
-    @WireName("PaymentExtended")
     record PaymentExtended(OrderId orderId, long version, Instant paymentDueAt, Instant heldUntil)
             implements OrderEvent {}
 
@@ -84,7 +81,6 @@ public sealed interface OrderEvent extends Message {
     /// saga does not read this event.
     ///
     /// @param paymentDueAt the payment deadline
-    @WireName("PaymentPageOpened")
     record PaymentPageOpened(OrderId orderId, long version, Instant openedAt, Instant paymentDueAt)
             implements OrderEvent {}
 
@@ -95,7 +91,6 @@ public sealed interface OrderEvent extends Message {
     /// @param code the pick-up code shown by the customer at the counter; it and the store are
     ///   absent for a transfer
     /// @param lines the reserved lines
-    @WireName("PaymentMethodChosen")
     record PaymentMethodChosen(
             OrderId orderId,
             long version,
@@ -124,7 +119,6 @@ public sealed interface OrderEvent extends Message {
     ///   balance
     /// @param code the pick-up code shown by the customer at the counter, if the order has one
     /// @param newAccount the new bank account; present only if it has changed
-    @WireName("PaymentRequestRevised")
     record PaymentRequestRevised(
             OrderId orderId,
             long version,
@@ -139,7 +133,6 @@ public sealed interface OrderEvent extends Message {
 
     /// The order has changed in a way that no other message reports, for example because it was
     /// packed or put on hold. It only causes a webhook, and the saga does not read it.
-    @WireName("OrderUpdated")
     record OrderUpdated(OrderId orderId, long version, Instant updatedAt) implements OrderEvent {}
 
     /// Staff recorded an offline payment transaction, or reversed such an entry. Amounts are in
@@ -150,7 +143,6 @@ public sealed interface OrderEvent extends Message {
     /// @param by the name of the staff member
     /// @param movedTo the new order to which this lapsed order's payment was moved; otherwise
     ///   absent
-    @WireName("MoneyRecorded")
     record MoneyRecorded(
             OrderId orderId,
             long version,
@@ -198,7 +190,6 @@ public sealed interface OrderEvent extends Message {
 
     /// The payment provider authorised the payment, or staff recorded it. The order is paid once
     /// the stock is committed.
-    @WireName("PaymentAuthorized")
     record PaymentAuthorized(OrderId orderId, long version, Instant authorizedAt)
             implements OrderEvent {}
 
@@ -207,7 +198,6 @@ public sealed interface OrderEvent extends Message {
     /// @param units the sum over all lines, in which a case counts once
     /// @param total the order total in minor units
     /// @param again true if staff have withdrawn an earlier payment of the order; otherwise absent
-    @WireName("OrderPaid")
     record OrderPaid(
             OrderId orderId,
             long version,
@@ -237,7 +227,6 @@ public sealed interface OrderEvent extends Message {
     }
 
     /// The order was not paid in time. Its stock and coupon have to be released.
-    @WireName("PaymentTimedOut")
     record PaymentTimedOut(OrderId orderId, long version, Instant dueAt) implements OrderEvent {}
 
     /// The customer or an operator cancelled the order, or the payment could not be captured in
@@ -248,7 +237,6 @@ public sealed interface OrderEvent extends Message {
     /// @param note the customer's or operator's comment
     /// @param writtenOff the refunded units that are not restocked; absent if there are none
     /// @param message the operator's message to the customer
-    @WireName("OrderCancelRequested")
     record OrderCancelRequested(
             OrderId orderId,
             long version,
@@ -282,7 +270,6 @@ public sealed interface OrderEvent extends Message {
     ///   longer reach the coupon minimum or the free delivery threshold; absent if there is none
     /// @param promoCodeLapsed whether the order has lost all of its discount in this way, so that its
     ///   coupon is to be returned
-    @WireName("OrderAdjusted")
     record OrderAdjusted(
             OrderId orderId,
             long version,
@@ -307,7 +294,6 @@ public sealed interface OrderEvent extends Message {
     /// @param deliveryAddress the delivery or store address on one line, without name and phone
     /// @param storeName the store's name; pick-up only
     /// @param storeAddress the store's address; pick-up only
-    @WireName("AddressChanged")
     record AddressChanged(
             OrderId orderId,
             long version,
@@ -324,7 +310,6 @@ public sealed interface OrderEvent extends Message {
     /// @param parcels all parcels of the order; at least one
     /// @param corrected whether an earlier event had the wrong carrier or tracking number
     /// @param lines the shipped lines
-    @WireName("OrderShipped")
     record OrderShipped(
             OrderId orderId,
             long version,
@@ -347,24 +332,20 @@ public sealed interface OrderEvent extends Message {
     }
 
     /// The order was not handed to the carrier after all, and is being prepared again.
-    @WireName("ShipmentWithdrawn")
     record ShipmentWithdrawn(
             OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
 
     /// The carrier delivered the order.
-    @WireName("OrderDelivered")
     record OrderDelivered(OrderId orderId, long version, CustomerId customerId, Instant deliveredAt)
             implements OrderEvent {}
 
     /// The delivery was recorded by mistake, and the order is still on its way.
-    @WireName("DeliveryWithdrawn")
     record DeliveryWithdrawn(
             OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
 
     /// The order's pick-up store has a new address.
-    @WireName("StoreMoved")
     record StoreMoved(
             OrderId orderId,
             long version,
@@ -377,7 +358,6 @@ public sealed interface OrderEvent extends Message {
 
     /// The order was marked as ready by mistake, and is being prepared again. Its code is no longer
     /// valid.
-    @WireName("ReadinessWithdrawn")
     record ReadinessWithdrawn(
             OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
@@ -386,7 +366,6 @@ public sealed interface OrderEvent extends Message {
     /// it.
     ///
     /// @param boxId the order with which the box began
-    @WireName("OrderAddedToBox")
     record OrderAddedToBox(
             OrderId orderId, long version, CustomerId customerId, OrderId boxId, Instant addedAt)
             implements OrderEvent {}
@@ -394,7 +373,6 @@ public sealed interface OrderEvent extends Message {
     /// The customer exercised the right of withdrawal for these units, and will return them.
     ///
     /// @param reason the return reason; absent means a change of mind
-    @WireName("WithdrawalRequested")
     record WithdrawalRequested(
             OrderId orderId,
             long version,
@@ -408,7 +386,6 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param refused true if staff have refused it, and false if the customer keeps the wine
     /// @param message the reason that staff wrote for the customer
-    @WireName("WithdrawalEnded")
     record WithdrawalEnded(
             OrderId orderId,
             long version,
@@ -424,7 +401,6 @@ public sealed interface OrderEvent extends Message {
     /// @param code the pick-up code
     /// @param collectBy the pick-up deadline, after which the order is cancelled
     /// @param extended whether the order was ready before, and has a later `collectBy` now
-    @WireName("OrderReady")
     record OrderReady(
             OrderId orderId,
             long version,
@@ -439,7 +415,6 @@ public sealed interface OrderEvent extends Message {
             implements OrderEvent {}
 
     /// The customer collected the order in the shop.
-    @WireName("OrderCollected")
     record OrderCollected(OrderId orderId, long version, CustomerId customerId, Instant collectedAt)
             implements OrderEvent {}
 
@@ -459,7 +434,6 @@ public sealed interface OrderEvent extends Message {
     ///   units; absent if there is none
     /// @param delivery the part of the amount that is for the delivery; absent if there is none
     /// @param bought the units that were paid for; absent if the order still has all of them
-    @WireName("OrderRefunded")
     record OrderRefunded(
             OrderId orderId,
             long version,
@@ -488,7 +462,6 @@ public sealed interface OrderEvent extends Message {
     /// @param amount the refund amount in minor units
     /// @param reason the reason given by the payment provider
     /// @param wasConfirmed whether `OrderRefunded` was sent for it before
-    @WireName("RefundFailed")
     record RefundFailed(
             OrderId orderId,
             long version,
@@ -503,7 +476,6 @@ public sealed interface OrderEvent extends Message {
     /// @param amount the disputed amount in minor units
     /// @param reason the reason given by the payment provider
     /// @param respondBy the deadline for evidence; absent if the provider names none
-    @WireName("PaymentDisputed")
     record PaymentDisputed(
             OrderId orderId,
             long version,
@@ -517,7 +489,6 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param amount the chargeback amount in minor units
     /// @param inFull whether nothing of the payment remains
-    @WireName("PaymentChargedBack")
     record PaymentChargedBack(
             OrderId orderId, long version, long amount, boolean inFull, Instant chargedBackAt)
             implements OrderEvent {}

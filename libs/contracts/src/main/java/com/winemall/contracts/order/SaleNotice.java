@@ -6,7 +6,6 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +37,6 @@ public sealed interface SaleNotice extends Message {
     /// @param ticket the 1-based number of the cancelled wine, or 0 if the whole offer was
     ///   cancelled
     /// @param message the merchant's message
-    @WireName("SaleCancelled")
     record SaleCancelled(
             SaleId saleId,
             CustomerId customerId,
@@ -52,7 +50,6 @@ public sealed interface SaleNotice extends Message {
     /// The customer joined the waitlist.
     ///
     /// @param position the 1-based waitlist position
-    @WireName("WaitlistJoined")
     record WaitlistJoined(
             SaleId saleId,
             CustomerId customerId,
@@ -64,7 +61,6 @@ public sealed interface SaleNotice extends Message {
             implements SaleNotice {}
 
     /// The customer gets no units: the sale closed, or fewer are left than the customer wanted.
-    @WireName("WaitlistClosed")
     record WaitlistClosed(
             SaleId saleId,
             CustomerId customerId,
@@ -80,7 +76,6 @@ public sealed interface SaleNotice extends Message {
     /// @param shares one share per wine offered to the customer
     /// @param minimumBottles the minimum order size in bottles; absent if there is none
     /// @param message the merchant's message about the offer, if any
-    @WireName("AllocationOffered")
     record AllocationOffered(
             SaleId saleId,
             CustomerId customerId,
@@ -100,7 +95,6 @@ public sealed interface SaleNotice extends Message {
     /// The allocation offer expires soon, and the customer has not decided.
     ///
     /// @param minimumBottles the minimum order size in bottles; absent if there is none
-    @WireName("AllocationEnding")
     record AllocationEnding(
             SaleId saleId,
             CustomerId customerId,
@@ -132,7 +126,6 @@ public sealed interface SaleNotice extends Message {
             @Nullable Integer unitMl) {}
 
     /// The merchant has taken the customer off the list of an allocation.
-    @WireName("AllocationWithdrawn")
     record AllocationWithdrawn(
             SaleId saleId,
             CustomerId customerId,
@@ -148,7 +141,6 @@ public sealed interface SaleNotice extends Message {
     ///   has a number of its own
     /// @param items the wines that the entry asks for
     /// @param receipt a compact JWS with which the customer can prove the entry
-    @WireName("BallotEntered")
     record BallotEntered(
             SaleId saleId,
             CustomerId customerId,
@@ -174,7 +166,6 @@ public sealed interface SaleNotice extends Message {
     /// The customer has withdrawn the entry to a ballot.
     ///
     /// @param ticket the value of `at` in microseconds since the Unix epoch
-    @WireName("BallotEntryWithdrawn")
     record BallotEntryWithdrawn(
             SaleId saleId, CustomerId customerId, long ticket, String saleName, Instant at)
             implements SaleNotice {}
@@ -184,7 +175,6 @@ public sealed interface SaleNotice extends Message {
     /// @param ticket the notice number; always 0, because each customer is notified once
     /// @param listHash the SHA-256 hash of the list's last line, in hexadecimal
     /// @param receipt a compact JWS of that hash
-    @WireName("BallotListed")
     record BallotListed(
             SaleId saleId,
             CustomerId customerId,
@@ -201,7 +191,6 @@ public sealed interface SaleNotice extends Message {
     /// @param ticket the notice number; always 0, because each customer is notified once
     /// @param until the time until which unpaid bottles pass to the next lots
     /// @param excluded whether staff have excluded the entry, so that it can win nothing later
-    @WireName("BallotLost")
     record BallotLost(
             SaleId saleId,
             CustomerId customerId,
@@ -219,7 +208,6 @@ public sealed interface SaleNotice extends Message {
     /// @param ticket the number of the wine, from 1
     /// @param getsSome whether the customer has an order for a part of the win
     /// @param until the time until which a lot without an order can receive released bottles
-    @WireName("BallotWinReduced")
     record BallotWinReduced(
             SaleId saleId,
             CustomerId customerId,
@@ -237,7 +225,6 @@ public sealed interface SaleNotice extends Message {
     /// @param ticket the value of `at` in microseconds since the Unix epoch
     /// @param reason the reason given by staff
     /// @param until the deadline for reversing the exclusion
-    @WireName("BallotEntryExcluded")
     record BallotEntryExcluded(
             SaleId saleId,
             CustomerId customerId,
@@ -251,13 +238,11 @@ public sealed interface SaleNotice extends Message {
     /// Staff reversed the exclusion of the customer's entry.
     ///
     /// @param ticket the value of `at` in microseconds since the Unix epoch
-    @WireName("BallotEntryReadmitted")
     record BallotEntryReadmitted(
             SaleId saleId, CustomerId customerId, long ticket, String saleName, Instant at)
             implements SaleNotice {}
 
     /// An allocation has ended without a unit for the customer's request.
-    @WireName("AllocationRequestNotGranted")
     record AllocationRequestNotGranted(
             SaleId saleId,
             CustomerId customerId,

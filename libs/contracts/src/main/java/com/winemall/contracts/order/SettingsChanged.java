@@ -1,7 +1,6 @@
 package com.winemall.contracts.order;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 ///   consumer also stores the fields that only newer versions know.
 /// @param newBankAccount the new bank account; present only in the first message about the change
 ///   that has saved it
-@WireName("SettingsChanged")
 public record SettingsChanged(
         String shop, long version, String document, @Nullable NewBankAccount newBankAccount)
         implements Message {

@@ -11,7 +11,6 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,6 @@ public sealed interface OrderOutcome extends Message {
     ///   if there is none
     /// @param saleId the sale that the order comes from; absent for the catalogue
     /// @param won true if the order was won in a ballot, and otherwise absent
-    @WireName("OrderCompleted")
     record OrderCompleted(
             OrderId orderId,
             long version,
@@ -67,7 +65,6 @@ public sealed interface OrderOutcome extends Message {
     /// The order is backordered. Resent when its position changes.
     ///
     /// @param position the 1-based position in the backorder queue
-    @WireName("OrderBackordered")
     record OrderBackordered(
             OrderId orderId,
             long version,
@@ -79,7 +76,6 @@ public sealed interface OrderOutcome extends Message {
             implements OrderOutcome {}
 
     /// The units of the order left the stock: the payment can be captured.
-    @WireName("OrderStockCommitted")
     record OrderStockCommitted(OrderId orderId, long version, CustomerId customerId)
             implements OrderOutcome {}
 
@@ -87,7 +83,6 @@ public sealed interface OrderOutcome extends Message {
     ///
     /// @param version the saga version, which this outcome does not change
     /// @param orderVersion the order version after the adjustment
-    @WireName("OrderStockAdjusted")
     record OrderStockAdjusted(
             OrderId orderId, long version, CustomerId customerId, long orderVersion)
             implements OrderOutcome {}
@@ -99,7 +94,6 @@ public sealed interface OrderOutcome extends Message {
     /// @param note the customer's or operator's comment
     /// @param message the operator's message to the customer
     /// @param replacement true if this was a replacement order; otherwise absent
-    @WireName("OrderCanceled")
     record OrderCanceled(
             OrderId orderId,
             long version,

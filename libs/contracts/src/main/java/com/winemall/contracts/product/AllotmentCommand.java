@@ -3,7 +3,6 @@ package com.winemall.contracts.product;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,6 @@ public sealed interface AllotmentCommand extends ProductCommand {
     ///
     /// @param version the plan version; a newer one replaces the plan, and an older one is ignored
     /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
-    @WireName("EarmarkStock")
     record EarmarkStock(
             CommandId commandId,
             SaleId saleId,
@@ -39,7 +37,6 @@ public sealed interface AllotmentCommand extends ProductCommand {
     ///   the value never decreases
     /// @param price the unit price in minor units; the list price if absent
     /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
-    @WireName("AllotStock")
     record AllotStock(
             CommandId commandId,
             SaleId saleId,
@@ -55,7 +52,6 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// @param givenBack the units that go back to the stock
     /// @param writtenOff the units that leave the stock, without being for sale in between
     /// @param reason the reason for the latest write-off
-    @WireName("ReduceAllotment")
     record ReduceAllotment(
             CommandId commandId,
             SaleId saleId,
@@ -71,7 +67,6 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// @param quantity the promised units, including those that orders have drawn
     /// @param at when the sale counted them; a command with an earlier time than the last one has
     ///   no effect
-    @WireName("PromiseAllotment")
     record PromiseAllotment(CommandId commandId, SaleId saleId, int quantity, Instant at)
             implements AllotmentCommand {}
 
@@ -81,7 +76,6 @@ public sealed interface AllotmentCommand extends ProductCommand {
     ///   product
     /// @param writtenOff the written-off units, as in `ReduceAllotment`, which this command may
     ///   overtake; absent if there are none
-    @WireName("ReturnAllotment")
     record ReturnAllotment(
             CommandId commandId, SaleId saleId, @Nullable SaleId targetReleaseId, @Nullable Integer writtenOff)
             implements AllotmentCommand {}

@@ -4,7 +4,6 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
 
@@ -18,7 +17,6 @@ public sealed interface ProductCommand extends Message
     ///
     /// @param until the new expiry; a hold that already expires later is unchanged
     /// @param despiteBackorders whether the shop has granted the time, so that backorders do not matter
-    @WireName("ExtendHold")
     record ExtendHold(
             CommandId commandId,
             OrderId orderId,

@@ -4,7 +4,6 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -26,25 +25,21 @@ public sealed interface ProductEvent extends Message {
     /// is sold in single bottles.
     ///
     /// @param version the pack size version, independent of the stock version
-    @WireName("PackSizeChanged")
     record PackSizeChanged(ProductId productId, long version, int packSize)
             implements ProductEvent {}
 
     /// The product is out of stock.
-    @WireName("StockDepleted")
     record StockDepleted(ProductId productId, long version, String name, Instant at)
             implements ProductEvent {}
 
     /// The product is for sale again, after its backorders were filled.
     ///
     /// @param available the units that are for sale now
-    @WireName("StockReplenished")
     record StockReplenished(
             ProductId productId, long version, LocalizedText title, int available, Instant at)
             implements ProductEvent {}
 
     /// The supplier did not accept the request after all attempts. The stock manager has to act.
-    @WireName("ReplenishmentFailed")
     record ReplenishmentFailed(
             ProductId productId,
             long version,
@@ -58,7 +53,6 @@ public sealed interface ProductEvent extends Message {
             implements ProductEvent {}
 
     /// An advertised product is out of stock: suspend its advertisement.
-    @WireName("AdSuspensionRequested")
     record AdSuspensionRequested(
             ProductId productId,
             long version,
@@ -68,7 +62,6 @@ public sealed interface ProductEvent extends Message {
             implements ProductEvent {}
 
     /// An advertised product is in stock again: resume its advertisement.
-    @WireName("AdResumptionRequested")
     record AdResumptionRequested(
             ProductId productId,
             long version,

@@ -8,7 +8,6 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.contracts.WireName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +31,6 @@ public sealed interface StockCommand extends ProductCommand {
     /// @param holdFor the duration of the hold if the units are in stock now
     /// @param holdForWhenServed the duration of the hold once a backorder is filled
     /// @param waitUntil when the order leaves the backorder queue without stock
-    @WireName("ReserveStock")
     record ReserveStock(
             CommandId commandId,
             OrderId orderId,
@@ -55,7 +53,6 @@ public sealed interface StockCommand extends ProductCommand {
     }
 
     /// The order's payment is authorised: remove its units from the stock.
-    @WireName("CommitStock")
     record CommitStock(CommandId commandId, OrderId orderId, List<OrderLine> lines)
             implements StockCommand {
         public CommitStock {
@@ -68,7 +65,6 @@ public sealed interface StockCommand extends ProductCommand {
     ///
     /// @param orderVersion the order version after the adjustment
     /// @param left the remaining quantity of each wine
-    @WireName("AdjustHold")
     record AdjustHold(
             CommandId commandId, OrderId orderId, long orderVersion, List<AdjustedLine> left)
             implements StockCommand {
@@ -86,7 +82,6 @@ public sealed interface StockCommand extends ProductCommand {
 
     /// Compensating command. The order was cancelled before its payment: release its units. Also
     /// valid if `ReserveStock` has not arrived.
-    @WireName("ReleaseStock")
     record ReleaseStock(CommandId commandId, OrderId orderId, List<OrderLine> lines)
             implements StockCommand {
         public ReleaseStock {
@@ -98,7 +93,6 @@ public sealed interface StockCommand extends ProductCommand {
     /// valid if `CommitStock` has not arrived.
     ///
     /// @param writtenOff the units that are not restocked; absent if there are none
-    @WireName("ReturnStock")
     record ReturnStock(
             CommandId commandId,
             OrderId orderId,

@@ -3,7 +3,6 @@ package com.winemall.contracts.reply;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WireName;
 import org.jspecify.annotations.Nullable;
 
 /// The reply to a command about a sale's allotment.
@@ -18,7 +17,6 @@ public sealed interface AllotmentReply extends OrderReply {
 
     /// Units are earmarked for the planned sale. Resent with the same command ID when the quantity
     /// grows.
-    @WireName("StockEarmarked")
     record StockEarmarked(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
@@ -30,7 +28,6 @@ public sealed interface AllotmentReply extends OrderReply {
     /// @param wine the wine's title; absent only if the reply is resent after the sale has ended
     ///   and its wine was deleted
     /// @param unitMl the millilitres in one unit; absent if the title is absent
-    @WireName("StockAllotted")
     record StockAllotted(
             CommandId commandId,
             SaleId saleId,
@@ -43,7 +40,6 @@ public sealed interface AllotmentReply extends OrderReply {
     /// The allotment was reduced.
     ///
     /// @param quantity all units that it has given back or written off so far
-    @WireName("AllotmentReduced")
     record AllotmentReduced(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
@@ -52,19 +48,16 @@ public sealed interface AllotmentReply extends OrderReply {
     ///
     /// @param wanted the quantity that the plan is to have from now on
     /// @param quantity the units that are still set aside
-    @WireName("EarmarkTaken")
     record EarmarkTaken(CommandId commandId, SaleId saleId, int wanted, int quantity)
             implements AllotmentReply {}
 
     /// Units of the allotment have been sold at the POS.
     ///
     /// @param quantity all units that it has lost in this way so far
-    @WireName("AllotmentTaken")
     record AllotmentTaken(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
     /// There are fewer units in stock than the sale requested.
-    @WireName("AllotmentRejected")
     record AllotmentRejected(CommandId commandId, SaleId saleId, int requested, int available)
             implements AllotmentReply {}
 
@@ -72,7 +65,6 @@ public sealed interface AllotmentReply extends OrderReply {
     ///
     /// @param targetReleaseUnits the target release's new total, counted as in `StockAllotted`, if the
     ///   command named one
-    @WireName("AllotmentReturned")
     record AllotmentReturned(
             CommandId commandId, SaleId saleId, int quantity, @Nullable Integer targetReleaseUnits)
             implements AllotmentReply {

@@ -3,31 +3,26 @@ package com.winemall.contracts.reply;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WireName;
 import org.jspecify.annotations.Nullable;
 
 /// The reply to a command about an order's coupon.
 public sealed interface CouponReply extends SagaReply {
 
     /// The customer could use the coupon now. It is not redeemed.
-    @WireName("CouponChecked")
     record CouponChecked(CommandId commandId, OrderId orderId) implements CouponReply {}
 
     /// The coupon is redeemed for the order.
     ///
     /// @param discount the discount in minor units, at most the subtotal
     /// @param minimumSubtotal the coupon's minimum subtotal, in minor units; absent if it has none
-    @WireName("CouponRedeemed")
     record CouponRedeemed(
             CommandId commandId, OrderId orderId, long discount, @Nullable Long minimumSubtotal)
             implements CouponReply {}
 
     /// The coupon cannot be used for the order.
-    @WireName("CouponRejected")
     record CouponRejected(CommandId commandId, OrderId orderId, PromoCodeProblem problem)
             implements CouponReply {}
 
     /// The order no longer uses a coupon. A late `RedeemCoupon` for it will be rejected.
-    @WireName("CouponReturned")
     record CouponReturned(CommandId commandId, OrderId orderId) implements CouponReply {}
 }

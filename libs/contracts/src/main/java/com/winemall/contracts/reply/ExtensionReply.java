@@ -2,7 +2,6 @@ package com.winemall.contracts.reply;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 
 /// The reply to `ExtendHold`.
@@ -18,11 +17,9 @@ public sealed interface ExtensionReply extends OrderReply {
     /// The order's stock hold was extended.
     ///
     /// @param heldUntil the earliest time at which the hold expires
-    @WireName("HoldExtended")
     record HoldExtended(CommandId commandId, OrderId orderId, Instant heldUntil)
             implements ExtensionReply {}
 
     /// There are backorders for one of the products, or the hold has ended.
-    @WireName("HoldNotExtended")
     record HoldNotExtended(CommandId commandId, OrderId orderId) implements ExtensionReply {}
 }

@@ -7,7 +7,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
 
@@ -18,7 +17,6 @@ public sealed interface StockReply extends SagaReply {
     ///
     /// @param fromBackorder whether the order was backordered
     /// @param heldUntil when the hold expires
-    @WireName("StockReserved")
     record StockReserved(
             CommandId commandId,
             OrderId orderId,
@@ -36,7 +34,6 @@ public sealed interface StockReply extends SagaReply {
     /// @param reason the rejection reason: STOCK_OUT, PRODUCT_NOT_FOUND, WAIT_EXPIRED, INELIGIBLE,
     ///   or OVERDUE if the order was already released
     /// @param shortages the lines without enough stock
-    @WireName("StockRejected")
     record StockRejected(
             CommandId commandId, OrderId orderId, CancelReason reason, List<Shortage> shortages)
             implements StockReply {
@@ -49,7 +46,6 @@ public sealed interface StockReply extends SagaReply {
     /// or `StockRejected` with the same command ID.
     ///
     /// @param position the 1-based position in the backorder queue
-    @WireName("StockBackordered")
     record StockBackordered(
             CommandId commandId,
             OrderId orderId,
@@ -60,31 +56,25 @@ public sealed interface StockReply extends SagaReply {
             implements StockReply {}
 
     /// The units of the order left the stock.
-    @WireName("StockCommitted")
     record StockCommitted(CommandId commandId, OrderId orderId) implements StockReply {}
 
     /// The removed units of an adjusted order were taken back.
     ///
     /// @param orderVersion the order version from the command
-    @WireName("HoldAdjusted")
     record HoldAdjusted(CommandId commandId, OrderId orderId, long orderVersion)
             implements StockReply {}
 
     /// The stock cannot be committed: the hold expired or does not exist.
-    @WireName("StockLost")
     record StockLost(CommandId commandId, OrderId orderId) implements StockReply {}
 
     /// Units that were held for the unpaid order have been sold at the POS. This is sent at
     /// once with the ID of the order's `ReserveStock`, and is also the reply to a later
     /// `ReserveStock` or `CommitStock`.
-    @WireName("StockTaken")
     record StockTaken(CommandId commandId, OrderId orderId) implements StockReply {}
 
     /// No units are held for the order any more. A late `ReserveStock` for it will be rejected.
-    @WireName("StockReleased")
     record StockReleased(CommandId commandId, OrderId orderId) implements StockReply {}
 
     /// The units of the order are back in stock. A late `CommitStock` for it will be rejected.
-    @WireName("StockReturned")
     record StockReturned(CommandId commandId, OrderId orderId) implements StockReply {}
 }

@@ -2,11 +2,9 @@ package com.winemall.contracts.reply;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 
 /// The email to the winner of a ballot was sent, or never will be. The payment window starts then.
-@WireName("WinnerTold")
 public record WinnerTold(CommandId commandId, OrderId orderId, Instant at) implements OrderReply {
 
     @Override

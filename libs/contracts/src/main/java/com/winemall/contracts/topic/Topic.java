@@ -1,7 +1,6 @@
 package com.winemall.contracts.topic;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.WireName;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -10,7 +9,7 @@ import java.util.stream.Stream;
 ///
 /// @param name the Kafka topic name: `<owner>.<kind>`
 /// @param family the sealed interface that all its messages implement
-/// @param types the message classes by their [WireName]
+/// @param types the message classes by their [name][#nameOf]
 public record Topic<M extends Message>(
         String name, Class<M> family, Map<String, Class<? extends M>> types) {
 
@@ -24,15 +23,9 @@ public record Topic<M extends Message>(
         return new Topic<>(name, family, types);
     }
 
-    /// The [WireName] of a message class.
-    ///
-    /// @throws IllegalStateException if the class has no [WireName]
+    /// Returns the message type for the header `ce_type`, which is the class's simple name.
     public static String nameOf(Class<?> type) {
-        var name = type.getAnnotation(WireName.class);
-        if (name == null) {
-            throw new IllegalStateException(type + " has no @WireName");
-        }
-        return name.value();
+        return type.getSimpleName();
     }
 
     private static Stream<Class<?>> records(Class<?> type) {

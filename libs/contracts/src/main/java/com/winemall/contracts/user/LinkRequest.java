@@ -3,7 +3,6 @@ package com.winemall.contracts.user;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.SecurityChange;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,6 @@ public sealed interface LinkRequest extends Message {
     /// @param email the address to which the link is sent
     /// @param previousEmail the old address, which is notified that it will be replaced
     /// @param token the encrypted token for the link `/confirm?token=`
-    @WireName("EmailConfirmationRequested")
     record EmailConfirmationRequested(
             CustomerId customerId,
             long version,
@@ -41,7 +39,6 @@ public sealed interface LinkRequest extends Message {
     /// A user requested a password reset.
     ///
     /// @param token the encrypted token for the link `/reset?token=`
-    @WireName("PasswordResetRequested")
     record PasswordResetRequested(
             CustomerId customerId,
             long version,
@@ -54,7 +51,6 @@ public sealed interface LinkRequest extends Message {
     /// A customer without a password has checked out, or has requested a login link.
     ///
     /// @param token the encrypted token for the link `/login-link?token=`
-    @WireName("LoginLinkRequested")
     record LoginLinkRequested(
             CustomerId customerId,
             long version,
@@ -69,7 +65,6 @@ public sealed interface LinkRequest extends Message {
     /// @param token the encrypted token for the link `/claim?token=`
     /// @param toGroup whether staff invite a whole group, so that the customer is not waiting for
     ///   it
-    @WireName("AccountClaimRequested")
     record AccountClaimRequested(
             CustomerId customerId,
             long version,
@@ -83,7 +78,6 @@ public sealed interface LinkRequest extends Message {
     /// A user is invited to join the shop's staff.
     ///
     /// @param token the encrypted token for the link `/staff-invitation?token=`
-    @WireName("StaffInvited")
     record StaffInvited(
             CustomerId customerId,
             long version,
@@ -95,7 +89,6 @@ public sealed interface LinkRequest extends Message {
 
     /// A passkey was added to a user's account. The email links to the page that resets the
     /// password, and needs no token.
-    @WireName("PasskeyAdded")
     record PasskeyAdded(CustomerId customerId, long version, Instant at) implements LinkRequest {}
 
     /// A security-sensitive change was made, and all administrators must be notified. The email
@@ -108,7 +101,6 @@ public sealed interface LinkRequest extends Message {
     /// @param roles the roles granted to the API key or user
     /// @param formerAdministrator the user whom the change is about, if that user was an
     ///   administrator before it. That user is notified as well.
-    @WireName("SecurityChangeMade")
     record SecurityChangeMade(
             CustomerId customerId,
             long version,

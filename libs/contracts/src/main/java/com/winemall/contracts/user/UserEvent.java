@@ -3,7 +3,6 @@ package com.winemall.contracts.user;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,6 @@ public sealed interface UserEvent extends Message {
     /// A user registered.
     ///
     /// @param locale the language of the user's emails, such as `ko` or `en`
-    @WireName("CustomerRegistered")
     record CustomerRegistered(
             CustomerId customerId,
             long version,
@@ -37,7 +35,6 @@ public sealed interface UserEvent extends Message {
     /// A user's address, name, language or account state has changed.
     ///
     /// @param byStaff true if a staff member or an API key made the change; otherwise absent
-    @WireName("CustomerChanged")
     record CustomerChanged(
             CustomerId customerId,
             long version,
@@ -63,7 +60,6 @@ public sealed interface UserEvent extends Message {
     }
 
     /// A user became a VIP by a paid order of 100 bottles or more.
-    @WireName("CustomerBecameVip")
     record CustomerBecameVip(CustomerId customerId, long version, OrderId orderId, Instant at)
             implements UserEvent {}
 
@@ -73,7 +69,6 @@ public sealed interface UserEvent extends Message {
     ///   money or wine; absent if a repair republishes the event after the account is gone
     /// @param sendConfirmation true if an administrator erased the account at the customer's
     ///   request, which must be confirmed by an email to the contact; otherwise absent
-    @WireName("CustomerLeft")
     record CustomerLeft(
             CustomerId customerId,
             long version,

@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.PoolStatistics;
-import com.winemall.firstcome.pool.PoolStatistics.Second;
+import com.winemall.firstcome.pool.PoolStatistics.PoolSecond;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.starter.jobs.RetentionPolicy;
@@ -67,10 +67,10 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
                     .merge(count.code(), count.count(), Long::max);
         }
         Map<String, Long> totals = new TreeMap<>(pools.earlierTotals(poolId));
-        List<Second> series = new ArrayList<>();
+        List<PoolSecond> series = new ArrayList<>();
         seconds.forEach((at, codes) -> {
             codes.forEach((code, count) -> totals.merge(code, count, Long::sum));
-            series.add(new Second(at, codes));
+            series.add(new PoolSecond(at, codes));
         });
         return new PoolStatistics(totals, series);
     }

@@ -1,6 +1,5 @@
 package com.winemall.firstcome.pool;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -10,12 +9,11 @@ import java.util.Map;
 /// @param totals the counts by code: `requests`, `admitted`, `soldOut`, `duplicates`, `waiting`,
 ///   `queued`, and codes specific to releases or campaigns
 /// @param series the per-second counts in chronological order, omitting seconds without activity
-public record PoolStatistics(Map<String, Long> totals, List<Second> series) {
+public record PoolStatistics(Map<String, Long> totals, List<PoolSecond> series) {
 
     /// The request counts for one second.
     ///
     /// @param at the start of the second
     /// @param counts the counts by code, as in `totals`
-    @Schema(name = "PoolSecond")
-    public record Second(Instant at, Map<String, Long> counts) {}
+    public record PoolSecond(Instant at, Map<String, Long> counts) {}
 }

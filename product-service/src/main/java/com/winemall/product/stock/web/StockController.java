@@ -116,11 +116,11 @@ class StockController {
     @RolesAllowed("CELLAR")
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 SALE_NOT_PLANNED"})
     @PostMapping("/receipts")
-    StockView receive(Caller caller, @PathVariable UUID id, @Valid @RequestBody Receipt receipt) {
+    StockView receive(Caller caller, @PathVariable UUID id, @Valid @RequestBody StockReceipt receipt) {
         return transaction.execute(_ -> received(id, receipt, caller));
     }
 
-    private StockView received(UUID id, Receipt receipt, Caller caller) {
+    private StockView received(UUID id, StockReceipt receipt, Caller caller) {
         return switch (count(new ProductId(id), receipt)) {
             case COUNTED -> {
                 authors.note(
@@ -135,7 +135,7 @@ class StockController {
         };
     }
 
-    private ReceiveStockHandler.Outcome count(ProductId product, Receipt receipt) {
+    private ReceiveStockHandler.Outcome count(ProductId product, StockReceipt receipt) {
         if (receipt.saleId() == null) {
             return receiving.handle(product, receipt.quantity(), receipt.reference());
         }
@@ -200,8 +200,7 @@ class StockController {
     /// @param quantity the number of units received
     /// @param reference the receipt's unique reference; duplicates are ignored
     /// @param saleId the ID of the sale to reserve the units for
-    @Schema(name = "StockReceipt")
-    record Receipt(
+    record StockReceipt(
             @NotNull @Min(1) @Max(1_000_000) Integer quantity,
             @NotBlank @Size(max = 100) String reference,
             @Nullable UUID saleId)
