@@ -35,7 +35,7 @@
     <module>order-orchestrator</module>
     <module>coupon-service</module>
     <module>testing/simulation</module>
-    <module>pages</module>
+    <module>frontend</module>
     <module>gateway</module>
     <module>deploy/all-in-one</module>
     <module>tools/simulators</module>
@@ -211,7 +211,7 @@
       </dependency>
       <dependency>
         <groupId>com.winemall</groupId>
-        <artifactId>pages</artifactId>
+        <artifactId>frontend</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

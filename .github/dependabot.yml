@@ -15,7 +15,7 @@ updates:
         patterns:
           - "org.springframework*"
           - "org.springdoc:*"
-      page-libraries:
+      frontend-libraries:
         patterns:
           - "org.webjars.npm:*"
       maven:
@@ -29,14 +29,14 @@ updates:
 
   - package-ecosystem: npm
     directories:
-      - /pages
+      - /frontend
       - /docs
       - /.ci/descriptions
     schedule:
       interval: weekly
     cooldown:
       default-days: 7
-    # These must match their WebJars, which are published later, so the Maven group "page-libraries" proposes them.
+    # These must match their WebJars, which are published later, so the Maven group "frontend-libraries" proposes them.
     # Unlike a plain name, a list of update types leaves security updates on.
     ignore:
       - dependency-name: luxon

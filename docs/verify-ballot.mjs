@@ -7,7 +7,7 @@ import {
   QUICKNET,
   timeOf,
   verifyBallot,
-} from "../pages/src/main/web/storefront/release/verifyBallot.js";
+} from "../frontend/src/main/web/storefront/release/verifyBallot.js";
 
 const USAGE = `Usage: node verify-ballot.mjs sale.json lots.ndjson [admissions.ndjson [outcomes.ndjson]]
            [--keys keys.json --receipt RECEIPT...]`;

@@ -94,7 +94,7 @@
     </dependency>
     <dependency>
       <groupId>com.winemall</groupId>
-      <artifactId>pages</artifactId>
+      <artifactId>frontend</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

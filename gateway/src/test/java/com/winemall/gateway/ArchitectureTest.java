@@ -23,8 +23,8 @@ class ArchitectureTest {
             layeredArchitecture()
                     .consideringOnlyDependenciesInLayers()
                     .ensureAllClassesAreContainedInArchitectureIgnoring("com.winemall.gateway")
-                    .layer("pages")
-                    .definedBy("com.winemall.gateway.pages")
+                    .layer("frontend")
+                    .definedBy("com.winemall.gateway.frontend")
                     .layer("crowd")
                     .definedBy("com.winemall.gateway.crowd")
                     .layer("access")
@@ -33,14 +33,14 @@ class ArchitectureTest {
                     .definedBy("com.winemall.gateway.routing")
                     .layer("server")
                     .definedBy("com.winemall.gateway.server")
-                    .whereLayer("pages")
+                    .whereLayer("frontend")
                     .mayNotBeAccessedByAnyLayer()
                     .whereLayer("crowd")
-                    .mayOnlyBeAccessedByLayers("pages")
+                    .mayOnlyBeAccessedByLayers("frontend")
                     .whereLayer("access")
-                    .mayOnlyBeAccessedByLayers("pages", "crowd")
+                    .mayOnlyBeAccessedByLayers("frontend", "crowd")
                     .whereLayer("routing")
-                    .mayOnlyBeAccessedByLayers("pages", "crowd", "access");
+                    .mayOnlyBeAccessedByLayers("frontend", "crowd", "access");
 
     @Test
     void the_modules_use_only_what_they_declare() {

@@ -53,7 +53,7 @@ class OpenApiTest {
 
     private static final Path DOCUMENT = Path.of("../../docs/openapi.yaml");
     private static final Path ROLES_OF_THE_CONSOLE =
-            Path.of("../../pages/src/main/web/console/roles.json");
+            Path.of("../../frontend/src/main/web/console/roles.json");
     private static final String HOW_TO_WRITE =
             "mvn test -pl deploy/all-in-one -am -Dtest=OpenApiTest -Dwinemall.openapi.write=true";
 

@@ -235,7 +235,7 @@ class ChartTest {
                         .readTree(
                                 Shop.read(
                                         Project.ROOT.resolve(
-                                                "pages/src/main/web/"
+                                                "frontend/src/main/web/"
                                                         + application
                                                         + "/paths.json")));
         var prefixes =

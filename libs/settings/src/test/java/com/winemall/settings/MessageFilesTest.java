@@ -175,7 +175,7 @@ class MessageFilesTest {
     /// The pages' own tests compare the keys.
     @Test
     void the_pages_have_the_same_languages_as_the_services() {
-        assertThat(new File("../../pages/src/main/web/messages").listFiles(File::isDirectory))
+        assertThat(new File("../../frontend/src/main/web/messages").listFiles(File::isDirectory))
                 .extracting(directory -> Language.of(directory.getName()))
                 .containsExactlyInAnyOrderElementsOf(Languages.all());
     }
@@ -185,7 +185,7 @@ class MessageFilesTest {
     }
 
     private static boolean hasConsole(Language language) throws IOException {
-        var texts = new File("../../pages/src/main/web/messages/" + language + "/console.json");
+        var texts = new File("../../frontend/src/main/web/messages/" + language + "/console.json");
         return texts.isFile() && Files.readString(texts.toPath()).contains("\"writtenIn\"");
     }
 

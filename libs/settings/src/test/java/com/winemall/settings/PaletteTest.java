@@ -18,7 +18,7 @@ class PaletteTest {
     private static final int DARK = 2;
 
     private final String tokens =
-            Files.readString(Path.of("../../pages/src/main/web/common/tokens.css"));
+            Files.readString(Path.of("../../frontend/src/main/web/common/tokens.css"));
 
     PaletteTest() throws IOException {}
 

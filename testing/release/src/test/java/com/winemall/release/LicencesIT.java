@@ -43,7 +43,7 @@ class LicencesIT {
     private static final Set<String> WITH_OWN_NATIVE_CODE =
             Set.of("netty-resolver-dns-native-macos", "netty-transport-native-epoll");
 
-    private static final Path BUNDLE = ROOT.resolve("pages/target/classes/pages");
+    private static final Path BUNDLE = ROOT.resolve("frontend/target/classes/frontend");
 
     private static List<Library> libraries = List.of();
 
@@ -104,7 +104,7 @@ class LicencesIT {
                 .forEach((name, licence) -> {
                     assertThat(licenceOf(List.of(licence))).as(name).isNotEqualTo(NOT_ALLOWED);
                     var texts =
-                            Stream.of("pages/vendor/", "pages/target/web/node_modules/")
+                            Stream.of("frontend/vendor/", "frontend/target/web/node_modules/")
                                     .flatMap(directory ->
                                             Project.files(ROOT.resolve(directory + name)))
                                     .filter(file -> nameOf(file).startsWith("LICENSE"))
@@ -183,7 +183,7 @@ class LicencesIT {
     /// Takes the packages from esbuild's descriptions of its output, and their licences from npm's
     /// lock file.
     private static Map<String, String> librariesOfPages() {
-        var locked = Project.yaml(ROOT.resolve("pages/package-lock.json")).get("packages");
+        var locked = Project.yaml(ROOT.resolve("frontend/package-lock.json")).get("packages");
         Map<String, String> licences = new TreeMap<>();
         Project.files(BUNDLE)
                 .filter(file -> file.getParent().equals(BUNDLE) && nameOf(file).endsWith(".json"))

@@ -29,8 +29,8 @@ class VersionTest {
                     """
                     .ci/descriptions/package.json  "winemall-\\w+",\\s*"version": "(.+)"
                     .ci/descriptions/package-lock.json  "winemall-\\w+",\\s*"version": "(.+)"
-                    pages/package.json  "winemall-\\w+",\\s*"version": "(.+)"
-                    pages/package-lock.json  "winemall-\\w+",\\s*"version": "(.+)"
+                    frontend/package.json  "winemall-\\w+",\\s*"version": "(.+)"
+                    frontend/package-lock.json  "winemall-\\w+",\\s*"version": "(.+)"
                     deploy/compose/.env.example  WINEMALL_TAG=(.+)
                     deploy/compose/compose.yaml  WINEMALL_TAG:-([^}]+)
                     deploy/compose/small.yaml  WINEMALL_TAG:-([^}]+)

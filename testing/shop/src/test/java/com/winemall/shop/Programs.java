@@ -132,7 +132,7 @@ final class Programs implements AutoCloseable {
         arguments.add("gateway:winemall.metrics.port=0");
         // Browser tests serve stand-ins for the scripts of these providers.
         arguments.add(
-                "gateway:winemall.pages.payment-origins=https://cdn.portone.io,https://js.stripe.com");
+                "gateway:winemall.frontend.payment-origins=https://cdn.portone.io,https://js.stripe.com");
         for (var service : Stream.of(ShopService.values()).map(ShopService::id).toList()) {
             arguments.add("winemall.services." + service + ".address=" + address(service));
             arguments.add(service + ":server.port=" + port(service));

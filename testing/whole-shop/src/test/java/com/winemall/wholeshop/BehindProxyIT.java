@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.OfferClient;
-import com.winemall.pages.Chromium;
+import com.winemall.frontend.Chromium;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

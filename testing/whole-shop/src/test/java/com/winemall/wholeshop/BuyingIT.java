@@ -8,7 +8,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.pages.Chromium;
+import com.winemall.frontend.Chromium;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

@@ -15,7 +15,7 @@ import com.winemall.local.client.Addresses;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.CustomerFactory.Login;
 import com.winemall.local.client.OfferClient;
-import com.winemall.pages.Chromium;
+import com.winemall.frontend.Chromium;
 import java.net.URI;
 import java.time.Instant;
 import java.util.HashSet;

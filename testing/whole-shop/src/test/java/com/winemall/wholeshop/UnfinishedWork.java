@@ -16,7 +16,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
-import com.winemall.pages.Chromium;
+import com.winemall.frontend.Chromium;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

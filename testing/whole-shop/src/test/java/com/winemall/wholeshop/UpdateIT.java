@@ -9,7 +9,7 @@ import com.microsoft.playwright.Page;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.command.CommandFailedException;
-import com.winemall.pages.Chromium;
+import com.winemall.frontend.Chromium;
 import com.winemall.wholeshop.GeneratedClient.UnknownFields;
 import com.winemall.wholeshop.UnfinishedWork.Rest;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
-import com.winemall.pages.Chromium;
+import com.winemall.frontend.Chromium;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class YearOfOrdersIT {
 
     private static final String SHOP = "http://localhost:8080";
     private static final Pattern USER = Pattern.compile("/api/users/([0-9a-f-]{36})");
-    private static final Path PATHS = Path.of("../../pages/src/main/web/console/paths.json");
+    private static final Path PATHS = Path.of("../../frontend/src/main/web/console/paths.json");
 
     private static final List<String> SEARCHES =
             List.of(

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One tab of a browser, which does what the code in `pages/…/common` does for every page: it
+/// One tab of a browser, which does what the code in `frontend/…/common` does for every page: it
 /// repeats requests, keeps a connection open, and polls while there is none. Times are in
 /// milliseconds since 1970.
 final class Tab implements AutoCloseable {

@@ -73,7 +73,7 @@ final class FaultPanel {
         this.gatewayPort = settings.port();
         this.mall = new MallClient(Addresses.gateway(settings));
         this.faults = new FaultInjector(home);
-        this.page = home.build().resolve("pages/target/faults");
+        this.page = home.build().resolve("frontend/target/faults");
         this.admin = new AdminTokenCache(mall, Clock.systemUTC());
         this.experiment = new Experiment(mall, admin, faults, Clock.systemUTC());
         this.hosts = Set.of("localhost:" + port, "127.0.0.1:" + port);

@@ -188,7 +188,7 @@ final class JvmLauncher {
             command.add("--winemall.shop.url=http://localhost:" + settings.port());
         }
         command.add("--winemall.instances.file=" + roster.file());
-        command.add("--winemall.pages.local-bar=" + LocalBar.write(home, settings.port()));
+        command.add("--winemall.frontend.local-bar=" + LocalBar.write(home, settings.port()));
         return command;
     }
 

@@ -1,0 +1,159 @@
+package com.winemall.gateway.frontend;
+
+import com.winemall.contracts.Language;
+import com.winemall.gateway.access.AccessCookie;
+import com.winemall.gateway.access.Authenticator;
+import com.winemall.gateway.crowd.Admission;
+import com.winemall.gateway.crowd.WaitingRoom;
+import com.winemall.gateway.server.DirectRoute;
+import com.winemall.gateway.server.NettyExchange;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Languages;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpMethod;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/// Serves each page URL with a document from [HtmlDocumentRenderer], or with the [WaitingPage].
+@Component
+class DocumentRoute implements DirectRoute {
+
+    private static final Pattern ID = Pattern.compile("[\\w.-]+");
+    private static final Pattern LANGUAGE = Pattern.compile("(?:^|&)lang=([^&]+)");
+
+    /// The pages at which a crowd arrives. All others skip the [WaitingRoom]: checkout, orders, the
+    /// console, one-time links, and the return from a provider.
+    private static final Set<String> LANDING_PAGES =
+            Set.of(
+                    "/",
+                    "/products/{id}",
+                    "/sales",
+                    "/sales/{id}",
+                    "/allocations",
+                    "/coupons",
+                    "/login",
+                    "/join");
+
+    private static final String STAFF_LOGIN_QUERY = "then=%2Fconsole";
+
+    private final Set<String> fixed = new HashSet<>();
+
+    /// The paths that end with a variable, keyed by prefix.
+    private final Map<String, String> byParent = new HashMap<>();
+
+    private final HtmlDocumentRenderer documents;
+    private final CurrentSettings settings;
+    private final Authenticator authenticator;
+    private final WaitingRoom room;
+    private final AvailabilityCache availability;
+    private final Supplier<WaitingPage> waitingPage;
+
+    DocumentRoute(
+            HtmlDocumentRenderer documents,
+            Authenticator authenticator,
+            CurrentSettings settings,
+            WaitingRoom room,
+            AvailabilityCache availability) {
+        this.availability = availability;
+        this.room = room;
+        this.waitingPage = settings.derive(shop -> new WaitingPage(shop.look()));
+        this.settings = settings;
+        this.documents = documents;
+        this.authenticator = authenticator;
+        for (var page : documents.pages()) {
+            if (parentOf(page).contains("{")) {
+                throw new IllegalStateException("only the last segment may be a variable: " + page);
+            }
+            if (page.contains("{")) {
+                byParent.put(parentOf(page), page);
+            } else {
+                fixed.add(page);
+            }
+        }
+    }
+
+    @Override
+    public String name() {
+        return "documents";
+    }
+
+    @Override
+    public boolean matches(HttpMethod method, String path) {
+        return (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD))
+                && (fixed.contains(path)
+                        || (byParent.containsKey(parentOf(path))
+                                && ID.matcher(idOf(path)).matches()));
+    }
+
+    @Override
+    public Mono<Void> answer(NettyExchange exchange) {
+        var address = addressOf(exchange.origin(), exchange.path(), languageIn(exchange.query()));
+        boolean isStaffLogin =
+                address.page().equals("/login") && exchange.query().startsWith(STAFF_LOGIN_QUERY);
+        if (isStaffLogin || !LANDING_PAGES.contains(address.page())) {
+            // A shared cache ignores the query, and would serve the staff's login page to all.
+            return send(exchange, address, isStaffLogin);
+        }
+        return room.enter(exchange).flatMap(admission -> respond(exchange, address, admission));
+    }
+
+    private Mono<Void> respond(NettyExchange exchange, PageAddress address, Admission admission) {
+        var headers = exchange.headers();
+        return switch (admission) {
+            case Admission.Unrestricted _ -> send(exchange, address, false);
+            case Admission.Admitted _ -> send(exchange, address, true);
+            case Admission.Waiting waiting ->
+                    waitingPage
+                            .get()
+                            .send(
+                                    exchange,
+                                    documents.languageOf(address, headers),
+                                    waiting,
+                                    availability.of(address));
+            case Admission.Full full ->
+                    waitingPage.get().send(exchange, documents.languageOf(address, headers), full);
+        };
+    }
+
+    private Mono<Void> send(NettyExchange exchange, PageAddress address, boolean isPrivate) {
+        return authenticator
+                .userOf(
+                        PreloadRenderer.existFor(address.page()) ? AccessCookie.of(exchange) : null)
+                .flatMap(user -> documents.of(address, exchange.headers(), user.orElse(null)))
+                .map(document -> isPrivate ? document.asPrivate() : document)
+                .flatMap(document ->
+                        exchange.send(
+                                document.status().value(),
+                                document.answer(exchange.headers(), exchange.responseHeaders())));
+    }
+
+    private @Nullable Language languageIn(String query) {
+        var named = LANGUAGE.matcher(query);
+        return named.find()
+                ? Languages.find(named.group(1))
+                        .filter(settings.get().offeredLanguages()::contains)
+                        .orElse(null)
+                : null;
+    }
+
+    private PageAddress addressOf(String origin, String path, @Nullable Language language) {
+        var page = fixed.contains(path) ? null : byParent.get(parentOf(path));
+        return page == null
+                ? new PageAddress(origin, path, "", language)
+                : new PageAddress(origin, page, idOf(path), language);
+    }
+
+    private static String parentOf(String path) {
+        return path.substring(0, path.lastIndexOf('/') + 1);
+    }
+
+    private static String idOf(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+}

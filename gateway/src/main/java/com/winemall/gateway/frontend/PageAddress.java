@@ -1,0 +1,26 @@
+package com.winemall.gateway.frontend;
+
+import com.winemall.contracts.Language;
+import org.jspecify.annotations.Nullable;
+
+/// The URL of a requested page.
+///
+/// @param origin the scheme, host and port
+/// @param page a path of `paths.json`, such as `/orders/{id}`
+/// @param id the value of the path variable; empty if there is none
+/// @param language the language in the URL, as in `?lang=fr`, if the shop offers it
+
+record PageAddress(String origin, String page, String id, @Nullable Language language) {
+
+    PageAddress in(@Nullable Language other) {
+        return new PageAddress(origin, page, id, other);
+    }
+
+    String url() {
+        return resolve(page.replace("{id}", id)) + (language == null ? "" : "?lang=" + language);
+    }
+
+    String resolve(String path) {
+        return origin + path;
+    }
+}

@@ -1,0 +1,96 @@
+package com.winemall.gateway.frontend;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.gateway.routing.ServiceClient;
+import com.winemall.gateway.routing.TimeoutProfile;
+import com.winemall.gateway.routing.Upstream;
+import com.winemall.gateway.routing.UpstreamService;
+import com.winemall.gateway.server.Quota;
+import com.winemall.gateway.server.QuotaFactory;
+import java.time.Duration;
+import java.util.Map;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.web.server.ResponseStatusException;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/// A read-through cache of the shop's images and earlier legal texts, which are immutable and come
+/// from order-service.
+///
+/// Results fail with a [ResponseStatusException]: 404 for an unknown file, and 503 while
+/// order-service is unavailable.
+@Component
+class PublishedFileCache {
+
+    private static final Upstream OWNER =
+            new Upstream(UpstreamService.ORDER_SERVICE, TimeoutProfile.ORDINARY);
+    private static final int FILES_MAX = 32;
+    private static final Duration FAILURE_KEPT_FOR = Duration.ofSeconds(1);
+
+    /// A bulkhead, because these requests have no rate limit.
+    private static final int CALLS_MAX = 16;
+
+    private static final int CALLS_PER_ADDRESS_MAX = 4;
+
+    private final Cache<String, Object> files =
+            Caffeine.newBuilder().maximumSize(FILES_MAX).build();
+
+    /// Coalesces concurrent requests for the same file.
+    private final Cache<String, Mono<?>> recentCalls =
+            Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(FAILURE_KEPT_FOR).build();
+
+    private final Quota running;
+    private final ServiceClient calls;
+
+    PublishedFileCache(ServiceClient calls, QuotaFactory quotas) {
+        this.running = quotas.create("file-reads", CALLS_MAX, CALLS_PER_ADDRESS_MAX);
+        this.calls = calls;
+    }
+
+    Mono<Picture> picture(String name) {
+        return name.matches("[0-9a-f]{32}\\.(png|jpg)")
+                ? get("/shop-pictures/" + name, Picture.class)
+                : Mono.error(new ResponseStatusException(HttpStatus.NOT_FOUND));
+    }
+
+    /// @param section the settings section, `TERMS` or `PRIVACY`
+    /// @param version a version listed in the settings
+    Mono<LocalizedText> text(String section, String version) {
+        return get("/shop-texts/" + section + "/" + version, LocalizedText.class);
+    }
+
+    private <T> Mono<T> get(String path, Class<T> type) {
+        var kept = files.getIfPresent(path);
+        return kept != null
+                ? Mono.just(type.cast(kept))
+                : Mono.deferContextual(context ->
+                        recentCalls
+                                .get(path, _ -> read(path, type, running.takeIn(context)).cache())
+                                .cast(type));
+    }
+
+    private <T> Mono<T> read(String path, Class<T> type, Quota.Lease lease) {
+        return calls.get(OWNER, path, Map.of())
+                .doOnTerminate(lease::close)
+                .onErrorMap(cause ->
+                        new ResponseStatusException(HttpStatus.SERVICE_UNAVAILABLE, null, cause))
+                .map(response -> {
+                    if (!response.isOk()) {
+                        throw new ResponseStatusException(
+                                response.status() == HttpStatus.NOT_FOUND.value()
+                                        ? HttpStatus.NOT_FOUND
+                                        : HttpStatus.SERVICE_UNAVAILABLE);
+                    }
+                    var file = JsonMapper.shared().readValue(response.body(), type);
+                    files.put(path, file);
+                    return file;
+                });
+    }
+
+    /// @param type the media type, `image/jpeg` or `image/png`
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Picture(String type, byte[] content) {}
+}

@@ -1,9 +1,0 @@
-/// The shop's web pages, as built by the module `pages`, and the page of the API's documentation.
-/// The gateway serves them because the login cookies need the pages and the API on one origin. Most
-/// of their tests are in `testing/shop`. Start reading at [DocumentRoute].
-@ApplicationModule(allowedDependencies = {"access", "crowd", "routing", "server"})
-@NullMarked
-package com.winemall.gateway.pages;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.ApplicationModule;
