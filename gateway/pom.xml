@@ -63,7 +63,7 @@
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
     <dependency>
-      <!-- For the calls that the gateway answers itself, in docs/openapi.yaml. -->
+      <!-- For the calls that the gateway answers itself, in docs/reference/openapi.yaml. -->
       <groupId>io.swagger.core.v3</groupId>
       <artifactId>swagger-annotations</artifactId>
       <version>${swagger-annotations.version}</version>
@@ -151,7 +151,7 @@
               <outputDirectory>${project.build.outputDirectory}/docs</outputDirectory>
               <resources>
                 <resource>
-                  <directory>${project.basedir}/../docs</directory>
+                  <directory>${project.basedir}/../docs/reference</directory>
                   <includes>
                     <include>openapi.yaml</include>
                   </includes>

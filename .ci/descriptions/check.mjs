@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { Parser } from "@asyncapi/parser";
 import { parse } from "yaml";
 
-const read = (name) => readFileSync(new URL(`../../docs/${name}`, import.meta.url), "utf8");
+const read = (name) => readFileSync(new URL(`../../docs/reference/${name}`, import.meta.url), "utf8");
 
 const ERROR = 0;
 const { diagnostics } = await new Parser().parse(read("asyncapi.yaml"));

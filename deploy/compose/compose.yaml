@@ -19,7 +19,7 @@ x-container: &container
   mem_limit: ${WINEMALL_SERVICE_MEMORY:-512m}
   networks: [mall]
 
-# Every service gets all of .env, so each setting has the one name that docs/settings.md gives.
+# Every service gets all of .env, so each setting has the one name that docs/reference/settings.md gives.
 x-service: &service
   <<: *container
   env_file: ${WINEMALL_ENV_FILE:-.env}
@@ -274,7 +274,7 @@ services:
     <<: *service
     image: ${WINEMALL_REPOSITORY:-ghcr.io/winemall}/gateway:${WINEMALL_TAG:-2.0.0-SNAPSHOT}
     ports: ["${WINEMALL_GATEWAY_AT:-127.0.0.1:8080}:8080"]
-    # Enough for the 15,000 open pages that it accepts (docs/operations.md).
+    # Enough for the 15,000 open pages that it accepts (docs/operations/operations.md).
     mem_limit: ${WINEMALL_GATEWAY_MEMORY:-1g}
     # For WINEMALL_SHOP_TEXTS=/texts.
     volumes: [./texts:/texts:ro]

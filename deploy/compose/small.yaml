@@ -1,6 +1,6 @@
 # All services in one process, for a small server: docker compose -f small.yaml up --wait. See README.md.
 # The limits of memory add up to less than 2 GB, if Caddy has few connections. For a release with
-# thousands of open pages, see docs/operations.md.
+# thousands of open pages, see docs/operations/operations.md.
 # The network, the volumes and their names are those of compose.yaml, so that either can follow the other.
 name: winemall
 
@@ -53,7 +53,7 @@ services:
         aliases: [gateway]
     # For WINEMALL_SHOP_TEXTS=/texts.
     volumes: [./texts:/texts:ro]
-    # The shop gets all of .env, so each setting has the one name that docs/settings.md gives.
+    # The shop gets all of .env, so each setting has the one name that docs/reference/settings.md gives.
     env_file: ${WINEMALL_ENV_FILE:-.env}
     environment:
       SERVER_ADDRESS: 127.0.0.1

@@ -38,9 +38,9 @@ export default defineConfig({
   vite: { plugins: [externalVue] },
   themeConfig: {
     nav: [
-      { text: "Get started", link: "/getting-started" },
-      { text: "Architecture", link: "/architecture" },
-      { text: "API", link: "/http-api" },
+      { text: "Get started", link: "/getting-started/quick-start" },
+      { text: "Architecture", link: "/concepts/architecture" },
+      { text: "API", link: "/reference/http-api" },
       { text: "Changelog", link: "/CHANGELOG" },
     ],
     sidebar: sidebar(),

@@ -11,7 +11,7 @@ image:
   tag: ""
   pullSecrets: []
 
-# Any setting of docs/settings.md but a secret, under the name of its variable. All services get them.
+# Any setting of docs/reference/settings.md but a secret, under the name of its variable. All services get them.
 settings:
   LOGGING_STRUCTURED_FORMAT_CONSOLE: ecs
   WINEMALL_AUDIT_SCHEDULE_INTERVAL: 15m

@@ -21,7 +21,7 @@ spec:
             severity: warning
           annotations:
             summary: "The last backup of the database {{ $labels.job }} failed, or is more than a day old"
-            runbook_url: docs/runbook.md#backup-or-replication-failure
+            runbook_url: docs/operations/runbook.md#backup-or-replication-failure
         - alert: DatabaseLogNotArchived
           # Until it is archived it uses disk space.
           expr: >-
@@ -32,7 +32,7 @@ spec:
             severity: warning
           annotations:
             summary: "WAL archiving is failing for database {{ $labels.job }}"
-            runbook_url: docs/runbook.md#backup-or-replication-failure
+            runbook_url: docs/operations/runbook.md#backup-or-replication-failure
         - alert: DatabaseReplicaMissing
           # Commits wait for one of two replicas: without both no data can be written.
           expr: max by (job) (cnpg_pg_replication_streaming_replicas{namespace="winemall"}) < 2
@@ -41,7 +41,7 @@ spec:
             severity: warning
           annotations:
             summary: "The database {{ $labels.job }} has {{ $value }} of its 2 replicas"
-            runbook_url: docs/runbook.md#backup-or-replication-failure
+            runbook_url: docs/operations/runbook.md#backup-or-replication-failure
         - alert: DatabaseReplicaBehind
           # Before it can take over, it has to apply the log it received.
           expr: max by (job, pod) (cnpg_pg_replication_lag{namespace="winemall"}) > 60
@@ -50,7 +50,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} is {{ $value | humanizeDuration }} behind its primary"
-            runbook_url: docs/runbook.md#backup-or-replication-failure
+            runbook_url: docs/operations/runbook.md#backup-or-replication-failure
     - name: disks
       rules:
         - alert: DiskNearlyFull
@@ -63,7 +63,7 @@ spec:
             severity: page
           annotations:
             summary: "Only {{ $value | humanizePercentage }} of volume {{ $labels.persistentvolumeclaim }} is free"
-            runbook_url: docs/runbook.md#low-disk-space
+            runbook_url: docs/operations/runbook.md#low-disk-space
     - name: pods
       rules:
         - alert: PodNotReady
@@ -76,7 +76,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} is not ready"
-            runbook_url: docs/runbook.md#kafka-or-valkey-pod-not-ready
+            runbook_url: docs/operations/runbook.md#kafka-or-valkey-pod-not-ready
     - name: releases
       rules:
         - alert: JobFails
@@ -89,7 +89,7 @@ spec:
             severity: warning
           annotations:
             summary: "Job {{ $labels.job_name }} is failing"
-            runbook_url: docs/runbook.md#stuck-rollout
+            runbook_url: docs/operations/runbook.md#stuck-rollout
         - alert: RolloutStuck
           # Set by Kubernetes when no instance becomes ready for ten minutes.
           expr: >-
@@ -100,7 +100,7 @@ spec:
             severity: warning
           annotations:
             summary: "Rollout of {{ $labels.deployment }} is stuck: new pods are not ready"
-            runbook_url: docs/runbook.md#stuck-rollout
+            runbook_url: docs/operations/runbook.md#stuck-rollout
     - name: certificates
       rules:
         - alert: KafkaCertificateEnds
@@ -113,7 +113,7 @@ spec:
             severity: ticket
           annotations:
             summary: "Kafka's {{ $labels.type }} expires in {{ $value | humanizeDuration }} and has not been renewed"
-            runbook_url: docs/runbook.md#kafka-certificates-expiring
+            runbook_url: docs/operations/runbook.md#kafka-certificates-expiring
         - alert: KafkaCertificateNotTaken
           # They are valid for 365 days, as are the services' own, and read at start only.
           expr: >-
@@ -124,7 +124,7 @@ spec:
             severity: ticket
           annotations:
             summary: "{{ $labels.service }} has not loaded the renewed certificates"
-            runbook_url: docs/runbook.md#kafka-certificates-expiring
+            runbook_url: docs/operations/runbook.md#kafka-certificates-expiring
     - name: watching
       rules:
         - alert: PlatformUnwatched
@@ -139,7 +139,7 @@ spec:
             severity: ticket
           annotations:
             summary: "Backup, disk, certificate or pod metrics are missing"
-            runbook_url: docs/runbook.md#platform-metrics-missing
+            runbook_url: docs/operations/runbook.md#platform-metrics-missing
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

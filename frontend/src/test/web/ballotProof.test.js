@@ -41,7 +41,7 @@ function inScript({ sale, list, result, outcomes, receipts }) {
     save("keys", JSON.stringify({ keys })),
     ...receipts.flatMap((it) => ["--receipt", it]),
   ];
-  const command = ["../docs/verify-ballot.mjs", ...files, ...options];
+  const command = ["../docs/reference/verify-ballot.mjs", ...files, ...options];
   return spawnSync(process.execPath, command, { encoding: "utf8" });
 }
 

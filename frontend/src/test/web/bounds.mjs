@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { load } from "js-yaml";
 import { Duration } from "luxon";
 
-const { paths, components } = load(readFileSync("../docs/openapi.yaml", "utf8"));
+const { paths, components } = load(readFileSync("../docs/reference/openapi.yaml", "utf8"));
 const nameOf = ({ $ref }) => $ref.split("/").at(-1);
 const fieldsOf = (reference) => components.schemas[nameOf(reference)].properties;
 const seconds = (duration) => Duration.fromISO(duration).as("seconds");

@@ -1,4 +1,4 @@
-/** The paths of `docs/openapi.yaml`, and the types of what each of them takes and answers. */
+/** The paths of `docs/reference/openapi.yaml`, and the types of what each of them takes and answers. */
 
 import type { Claim, Entry, PageOf } from "./api";
 import type { paths } from "./schemas";

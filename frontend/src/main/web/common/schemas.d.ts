@@ -1,4 +1,4 @@
-// Generated from docs/openapi.yaml: npm run --prefix frontend schemas
+// Generated from docs/reference/openapi.yaml: npm run --prefix frontend schemas
 export interface paths {
     "/.well-known/jwks.json": {
         get: operations["keyPublished"];

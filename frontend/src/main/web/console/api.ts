@@ -1,4 +1,4 @@
-/** The console's names for the schemas of `docs/openapi.yaml`. */
+/** The console's names for the schemas of `docs/reference/openapi.yaml`. */
 
 import type { Api } from "../common/api";
 

@@ -38,7 +38,7 @@ export async function openIdentification(parameters: Record<string, string>) {
 
 /**
  * Prepares a payment request that works with all Korean payment companies (see the table in
- * docs/payments.md). PortOne sends the browser back to this page with the payment that the customer
+ * docs/operations/payments.md). PortOne sends the browser back to this page with the payment that the customer
  * approved.
  */
 export async function preparePortOne(

@@ -1,5 +1,5 @@
 // @ts-check
-/** Follows each bottle of a ballot from the draw on, by the rules in `docs/admission-log.md`. */
+/** Follows each bottle of a ballot from the draw on, by the rules in `docs/reference/admission-log.md`. */
 
 /**
  * @typedef {{ person: string, units: number[], acceptsFewer: boolean, state: string }} Lot

@@ -1,5 +1,5 @@
 // @ts-check
-/** Reads the shop's receipts. This is JavaScript, because `docs/verify-ballot.mjs` imports it. */
+/** Reads the shop's receipts. This is JavaScript, because `docs/reference/verify-ballot.mjs` imports it. */
 
 /** @param {string} base64url */
 const decode = (base64url) =>

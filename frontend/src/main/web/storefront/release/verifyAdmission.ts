@@ -1,7 +1,7 @@
 import { sha256 } from "../../common/sha256";
 import { signedClaims } from "./signedClaims";
 
-/** A line of the published log, described in `docs/admission-log.md`. */
+/** A line of the published log, described in `docs/reference/admission-log.md`. */
 type Admission = {
   number: number;
   person: string;

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Checks a ballot from its published files, as `docs/admission-log.md` describes it. This file and
- * its imports are JavaScript, so that `docs/verify-ballot.mjs` runs them without a build.
+ * Checks a ballot from its published files, as `docs/reference/admission-log.md` describes it. This file and
+ * its imports are JavaScript, so that `docs/reference/verify-ballot.mjs` runs them without a build.
  */
 import { followOutcomes, takes } from "./ballotOutcomes.js";
 import { signedClaims } from "./signedClaims.js";

@@ -88,7 +88,7 @@ class CampaignReportController {
             summary = "Download a campaign's admission log",
             description =
                     """
-                    Available after the campaign ends. See `docs/admission-log.md` for the format.
+                    Available after the campaign ends. See `docs/reference/admission-log.md` for the format.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 CAMPAIGN_NOT_FOUND", "409 CAMPAIGN_NOT_OVER"})

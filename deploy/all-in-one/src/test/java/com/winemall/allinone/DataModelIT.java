@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/// Generates the ER diagrams of `docs/data-model.md` from the migrated databases. The comment at
-/// the start of each diagram selects its service and tables.
+/// Generates the ER diagrams of `docs/reference/data-model.md` from the migrated databases. The
+/// comment at the start of each diagram selects its service and tables.
 class DataModelIT {
 
     private static final Path PROJECT = Path.of("../..");
-    private static final Path DOCUMENT = PROJECT.resolve("docs/data-model.md");
+    private static final Path DOCUMENT = PROJECT.resolve("docs/reference/data-model.md");
     private static final Pattern DIAGRAM = Pattern.compile("(%% ([a-z-]+): ([a-z_ ]+)\n)[^`]*");
 
     private static final String ENTITIES =

@@ -45,7 +45,7 @@ class DocumentsTest {
         var excuse = "((?:was|were|has|have) not (?:yet )?(?:been )?(?:run|tried)\\b.{0,40})";
 
         assertThat(sources("md"))
-                .filteredOn(it -> !it.startsWith(DECISIONS) && !it.endsWith("docs/promises.md"))
+                .filteredOn(it -> !it.startsWith(DECISIONS) && !it.endsWith("docs/concepts/promises.md"))
                 .flatMap(it -> find(excuse, read(it).replaceAll("\\[[^]]*]\\([^)]*\\)", "")))
                 .isEmpty();
     }
@@ -90,7 +90,7 @@ class DocumentsTest {
 
     @Test
     void the_paths_that_the_runbook_calls_are_described() {
-        var runbook = read(PROJECT.resolve("docs/runbook.md")).replaceAll("<[a-z ]+>", "{id}");
+        var runbook = read(PROJECT.resolve("docs/operations/runbook.md")).replaceAll("<[a-z ]+>", "{id}");
 
         var called = find("\\b(?:ask|post) '?(/api/[^`'?\\s]*)", runbook);
 
@@ -104,7 +104,7 @@ class DocumentsTest {
 
     @Test
     void the_answers_of_the_http_api_are_schemas_of_its_generated_description() {
-        var answers = find("`([A-Z][a-z]+[A-Z]\\w*)`", read(PROJECT.resolve("docs/http-api.md")));
+        var answers = find("`([A-Z][a-z]+[A-Z]\\w*)`", read(PROJECT.resolve("docs/reference/http-api.md")));
 
         assertThat(answers)
                 .isNotEmpty()
@@ -122,7 +122,7 @@ class DocumentsTest {
                         .flatMap(file -> definition.matcher(read(file)).results())
                         .map(it -> it.group(2) + " " + it.group(1))
                         .collect(toSet());
-        var document = read(PROJECT.resolve("docs/openapi.yaml"));
+        var document = read(PROJECT.resolve("docs/reference/openapi.yaml"));
 
         var declared = find("(?m)^ +- (\\d{3} [A-Z_]+)$", document);
 
@@ -143,7 +143,7 @@ class DocumentsTest {
                         .toList();
 
         var documented =
-                read(PROJECT.resolve("docs/observability.md"))
+                read(PROJECT.resolve("docs/operations/observability.md"))
                         .split("\n## Metrics\n", 2)[1]
                         .split("\n## ", 2)[0];
 
@@ -179,12 +179,12 @@ class DocumentsTest {
 
     /// Leaves out the guide's last section, whose calls are those of the simulators.
     private static String guideAndDescriptions() {
-        var guide = read(PROJECT.resolve("docs/http-api.md")).split("\n## Simulators", 2)[0];
+        var guide = read(PROJECT.resolve("docs/reference/http-api.md")).split("\n## Simulators", 2)[0];
         return guide + openApi().get("paths");
     }
 
     private static Map<String, Map<String, Map<String, Object>>> openApi() {
-        return new Yaml().load(read(PROJECT.resolve("docs/openapi.yaml")));
+        return new Yaml().load(read(PROJECT.resolve("docs/reference/openapi.yaml")));
     }
 
     /// Leaves out the names of path variables, which clients do not see.

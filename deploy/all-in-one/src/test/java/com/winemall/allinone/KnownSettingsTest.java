@@ -105,9 +105,9 @@ class KnownSettingsTest {
                 "deploy/k8s/README.md",
                 "deploy/k8s/setup/secrets",
                 "testing/whole-shop/pom.xml",
-                "docs/installation.md",
-                "docs/operations.md",
-                "docs/settings.md"
+                "docs/operations/installation.md",
+                "docs/operations/operations.md",
+                "docs/reference/settings.md"
             })
     void no_script_or_document_names_a_variable_that_would_stop_the_start(String file) {
         assertThat(find("WINEMALL_[A-Z0-9_]*[A-Z0-9]\\b", file)).allMatch(KNOWN::knows);
@@ -115,7 +115,7 @@ class KnownSettingsTest {
 
     @Test
     void the_document_gives_each_setting_with_its_own_variable() {
-        var rows = find("(?m)^\\| `winemall\\.[^|]+", "docs/settings.md");
+        var rows = find("(?m)^\\| `winemall\\.[^|]+", "docs/reference/settings.md");
 
         assertThat(rows).isNotEmpty();
         for (var row : rows) {

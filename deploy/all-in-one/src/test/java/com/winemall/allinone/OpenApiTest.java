@@ -51,7 +51,7 @@ import tools.jackson.databind.JsonNode;
 /// its own. No service is started.
 class OpenApiTest {
 
-    private static final Path DOCUMENT = Path.of("../../docs/openapi.yaml");
+    private static final Path DOCUMENT = Path.of("../../docs/reference/openapi.yaml");
     private static final Path ROLES_OF_THE_CONSOLE =
             Path.of("../../frontend/src/main/web/console/roles.json");
     private static final String HOW_TO_WRITE =

@@ -10,7 +10,7 @@ final class Alerts implements Check {
 
     private final Shop shop;
     private final List<String> runbook =
-            List.of(Shop.read(Project.ROOT.resolve("docs/runbook.md")).split("\n## "));
+            List.of(Shop.read(Project.ROOT.resolve("docs/operations/runbook.md")).split("\n## "));
 
     Alerts(Shop shop) {
         this.shop = shop;
@@ -52,7 +52,7 @@ final class Alerts implements Check {
 
     private boolean isExplained(String alert, String link) {
         return runbook.stream()
-                .filter(section -> link.equals("docs/runbook.md#" + anchor(section)))
+                .filter(section -> link.equals("docs/operations/runbook.md#" + anchor(section)))
                 .anyMatch(section -> section.contains("`" + alert + "`"));
     }
 

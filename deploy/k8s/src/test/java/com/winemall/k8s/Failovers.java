@@ -3,7 +3,8 @@ package com.winemall.k8s;
 import java.util.ArrayList;
 import java.util.List;
 
-/// No failover of PostgreSQL or Kafka loses what was confirmed, as `docs/operations.md` demands.
+/// No failover of PostgreSQL or Kafka loses what was confirmed, as `docs/operations/operations.md`
+/// demands.
 final class Failovers implements Check {
 
     @Override

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("by-name")
 class OwnServersOnClusterIT {
 
-    private static final String OPERATIONS = "docs/operations.md";
-    private static final String RUNBOOK = "docs/runbook.md";
+    private static final String OPERATIONS = "docs/operations/operations.md";
+    private static final String RUNBOOK = "docs/operations/runbook.md";
     private static final String ADMINISTRATOR = "admin@example.com";
 
     private static final String START_SERVERS =

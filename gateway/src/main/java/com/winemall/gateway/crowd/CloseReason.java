@@ -1,6 +1,6 @@
 package com.winemall.gateway.crowd;
 
-/// WebSocket close codes, as listed in `docs/http-api.md`.
+/// WebSocket close codes, as listed in `docs/reference/http-api.md`.
 enum CloseReason {
     EXPIRED(4401, "the access token has expired"),
     REVOKED(4401, "the access token was revoked"),

@@ -8,7 +8,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Handles inbound WebSocket frames, as described in `docs/http-api.md`.
+/// Handles inbound WebSocket frames, as described in `docs/reference/http-api.md`.
 @Component
 class PageFrameHandler {
 

@@ -14,8 +14,8 @@ import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.webjars.WebJarVersionLocator;
 
-/// Swagger UI with `docs/openapi.yaml`, which the build copies into the gateway. It loads nothing
-/// from other hosts.
+/// Swagger UI with `docs/reference/openapi.yaml`, which the build copies into the gateway. It loads
+/// nothing from other hosts.
 @Configuration(proxyBeanMethods = false)
 class ApiDocs {
 

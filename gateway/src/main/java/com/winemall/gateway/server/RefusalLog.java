@@ -18,7 +18,7 @@ final class RefusalLog {
     static final int LINES_PER_MINUTE = 300;
     static final int LINES_PER_ADDRESS = 10;
 
-    /// Operators know the logger by this name, see `docs/observability.md`.
+    /// Operators know the logger by this name, see `docs/operations/observability.md`.
     static final String LOGGER = "com.winemall.gateway.problem.RefusalLog";
 
     private static final Logger log = LoggerFactory.getLogger(LOGGER);

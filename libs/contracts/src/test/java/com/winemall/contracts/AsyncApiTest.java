@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class AsyncApiTest {
 
-    private static final Path DOCUMENT = Path.of("../../docs/asyncapi.yaml");
+    private static final Path DOCUMENT = Path.of("../../docs/reference/asyncapi.yaml");
     private static final String HOW_TO_WRITE =
             "mvn -pl libs/contracts test -Dtest=AsyncApiTest -Dwinemall.asyncapi.write=true";
 
@@ -32,7 +32,7 @@ class AsyncApiTest {
 
         assertThat(DOCUMENT).as("the document; created by: %s", HOW_TO_WRITE).exists();
         assertThat(Files.readString(DOCUMENT, UTF_8))
-                .as("docs/asyncapi.yaml is outdated; create it again: %s", HOW_TO_WRITE)
+                .as("docs/reference/asyncapi.yaml is outdated; create it again: %s", HOW_TO_WRITE)
                 .isEqualTo(expected);
     }
 

@@ -59,7 +59,7 @@ public final class KnownSettings {
         if (!unknown.isEmpty()) {
             throw new InvalidSettingException(
                     String.join("\n", unknown),
-                    "Correct or remove these environment variables. docs/settings.md explains"
+                    "Correct or remove these environment variables. docs/reference/settings.md explains"
                             + " their names");
         }
     }

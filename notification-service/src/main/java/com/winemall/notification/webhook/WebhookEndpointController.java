@@ -104,7 +104,7 @@ class WebhookEndpointController {
             description =
                     """
                     Returns the signing secret, which cannot be retrieved later. A shop can have up
-                    to ten endpoints. See `docs/integrations.md` for the events. Requires a login
+                    to ten endpoints. See `docs/how-to/integrations.md` for the events. Requires a login
                     within the last five minutes (step-up authentication).
                     """)
     @RolesAllowed("ADMIN")

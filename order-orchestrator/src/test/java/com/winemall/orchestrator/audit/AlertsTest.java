@@ -25,7 +25,7 @@ import org.yaml.snakeyaml.Yaml;
 class AlertsTest {
 
     private static final Path ALERTS = Path.of("../deploy/monitoring/alerts.yaml");
-    private static final Path RUNBOOK = Path.of("../docs/runbook.md");
+    private static final Path RUNBOOK = Path.of("../docs/operations/runbook.md");
     private static final Pattern METRIC = Pattern.compile("winemall_\\w+");
     private static final Instant NOW = Instant.parse("2026-03-05T05:05:37Z");
 

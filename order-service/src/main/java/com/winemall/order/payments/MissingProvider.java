@@ -27,7 +27,7 @@ class MissingProvider implements PaymentProvider {
 
     MissingProvider() {
         log.info(
-                "no payment provider is set up, so no order can be paid online; see docs/payments.md");
+                "no payment provider is set up, so no order can be paid online; see docs/operations/payments.md");
     }
 
     @Override

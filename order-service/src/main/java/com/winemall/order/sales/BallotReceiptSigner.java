@@ -8,7 +8,7 @@ import com.winemall.order.sales.core.sale.Offer;
 import org.springframework.stereotype.Component;
 
 /// Signs what entrants can hold against the published files of a ballot. Each receipt is a compact
-/// JWS, whose claims are in docs/admission-log.md.
+/// JWS, whose claims are in docs/reference/admission-log.md.
 @Component
 public class BallotReceiptSigner {
 

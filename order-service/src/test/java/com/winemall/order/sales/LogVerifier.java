@@ -18,7 +18,7 @@ import java.util.spi.ToolProvider;
 /// Runs the program with which customers check the admission log of a sale.
 final class LogVerifier {
 
-    private static final Path PROGRAM = Path.of("..", "docs", "VerifyAdmissions.java");
+    private static final Path PROGRAM = Path.of("..", "docs", "reference", "VerifyAdmissions.java");
     private static final long TIMEOUT_SECONDS = 60;
 
     private final Path directory;

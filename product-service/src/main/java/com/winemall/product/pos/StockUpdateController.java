@@ -63,7 +63,7 @@ class StockUpdateController {
             description =
                     """
                     Records up to 200 lines of point of sale (POS) sales, adjustments or stock
-                    counts; see `docs/integrations.md`. `DIFFERENCES` requires a `reference`, and
+                    counts; see `docs/how-to/integrations.md`. `DIFFERENCES` requires a `reference`, and
                     `COUNT` an `at` that is not in the future. `taking` shows the sources of a
                     decrease. A count returns 503 while order-service is unavailable.
                     """)
@@ -108,7 +108,7 @@ class StockUpdateController {
             description =
                     """
                     Works like `POST /api/products/stock-updates`, but reads the lines from a file.
-                    See `docs/integrations.md` for the format.
+                    See `docs/how-to/integrations.md` for the format.
                     """)
     @RolesAllowed("CELLAR")
     @PostMapping(path = "/files", consumes = FILE)

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class CompatibilityTest {
 
     private static final Path PREVIOUS = ROOT.resolve("target/previous-release");
-    private static final String OPENAPI = "docs/openapi.yaml";
+    private static final String OPENAPI = "docs/reference/openapi.yaml";
     private static final String UNLESS_UNRELEASED =
             " If this major version has no release yet and the change is intended, commit it and"
                     + " put that commit's hash in testing/release/previous-release.";

@@ -31,7 +31,7 @@ class IndexMigrationsTest {
         assertThat(migrations)
                 .isNotEmpty()
                 .filteredOn(it -> !it.endsWith(BASELINE) && !isOnline(Project.read(it)))
-                .as("see \"Flyway migrations\" in docs/conventions.md")
+                .as("see \"Flyway migrations\" in docs/reference/conventions.md")
                 .isEmpty();
     }
 

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Every guarantee in `docs/promises.md` must name tests that `.ci/run` or `.ci/full` runs.
+/// Every guarantee in `docs/concepts/promises.md` must name tests that `.ci/run` or `.ci/full`
+/// runs.
 class PromisesTest {
 
     private static final Map<String, List<Path>> SOURCES =
@@ -22,7 +23,7 @@ class PromisesTest {
                     .collect(groupingBy(file -> file.getFileName().toString()));
 
     static List<String> promises() {
-        var beforeFirstSection = read("docs/promises.md").split("\n## ", 2)[0];
+        var beforeFirstSection = read("docs/concepts/promises.md").split("\n## ", 2)[0];
         return find("(?m)^\\| (?!Guarantee \\|)(.+) \\|$", beforeFirstSection);
     }
 

@@ -35,8 +35,8 @@ class VersionTest {
                     deploy/compose/compose.yaml  WINEMALL_TAG:-([^}]+)
                     deploy/compose/small.yaml  WINEMALL_TAG:-([^}]+)
                     deploy/k8s/chart/Chart.yaml  (?m)^(?:version|appVersion): "?([^"\\s]+)
-                    docs/asyncapi.yaml  (?m)^ {2}version: "?([^"\\s]+)
-                    docs/openapi.yaml  (?m)^ {2}version: "?([^"\\s]+)
+                    docs/reference/asyncapi.yaml  (?m)^ {2}version: "?([^"\\s]+)
+                    docs/reference/openapi.yaml  (?m)^ {2}version: "?([^"\\s]+)
                     """)
     void a_file_has_the_version(String file, String pattern) {
         assertThat(find(pattern, read(file))).containsOnly(VERSION);

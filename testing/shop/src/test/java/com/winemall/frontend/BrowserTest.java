@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A test of the pages, in a browser and on the real shop. It fails if a page sends a request that
-/// `docs/openapi.yaml` does not describe.
+/// `docs/reference/openapi.yaml` does not describe.
 @ShopTest
 @ExtendWith(Chromium.class)
 abstract class BrowserTest {
@@ -53,7 +53,7 @@ abstract class BrowserTest {
 
     @AfterEach
     void the_requests_follow_the_description_of_the_api() {
-        assertThat(openApi.takeViolations()).as("differences from docs/openapi.yaml").isEmpty();
+        assertThat(openApi.takeViolations()).as("differences from docs/reference/openapi.yaml").isEmpty();
     }
 
     /// Opens a page, which shows the present state of the shop and not a cached one.

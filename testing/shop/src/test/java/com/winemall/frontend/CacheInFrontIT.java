@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The gateway behind nginx, configured as `docs/operations.md` says. Only the ports and the paths
-/// differ, and there is no HTTPS.
+/// The gateway behind nginx, configured as `docs/operations/operations.md` says. Only the ports and
+/// the paths differ, and there is no HTTPS.
 @ShopTest
 @Tag("nightly")
 class CacheInFrontIT {
@@ -185,7 +185,7 @@ class CacheInFrontIT {
 
     private String configuration() throws IOException {
         var documented =
-                Files.readString(Path.of("../../docs/operations.md"))
+                Files.readString(Path.of("../../docs/operations/operations.md"))
                         .split("```nginx", 2)[1]
                         .split("```", 2)[0];
         var temporary =

@@ -23,8 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// Compares the requests of the pages with `docs/openapi.yaml`. The services' answers need no check
-/// here, because that document is generated from them.
+/// Compares the requests of the pages with `docs/reference/openapi.yaml`. The services' answers
+/// need no check here, because that document is generated from them.
 final class OpenApiCheck {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -43,7 +43,7 @@ final class OpenApiCheck {
 
     /// Services ignore unknown fields. In a test they are mistakes.
     private static JsonNode read() {
-        var document = YAMLMapper.shared().readTree(Path.of("../../docs/openapi.yaml"));
+        var document = YAMLMapper.shared().readTree(Path.of("../../docs/reference/openapi.yaml"));
         document.at("/components/schemas")
                 .forEachEntry((name, schema) -> {
                     if (schema.has("properties")

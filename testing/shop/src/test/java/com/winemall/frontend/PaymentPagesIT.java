@@ -57,8 +57,8 @@ window.Stripe = () => ({
 });
 """;
 
-    /// Demands what any of the Korean companies demands, as docs/payments.md lists it, and charges
-    /// by itself.
+    /// Demands what any of the Korean companies demands, as docs/operations/payments.md lists it,
+    /// and charges by itself.
     private static final String PORTONE_JS =
 """
 window.PortOne = {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Checks the three files of a ballot by the rules of docs/admission-log.md, as a visitor would. It
-/// reads only their text, and uses no class of the shop.
+/// Checks the three files of a ballot by the rules of docs/reference/admission-log.md, as a visitor
+/// would. It reads only their text, and uses no class of the shop.
 final class BallotVerifier {
 
     private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(5);

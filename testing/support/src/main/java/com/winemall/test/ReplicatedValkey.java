@@ -40,7 +40,7 @@ public final class ReplicatedValkey implements AutoCloseable {
     public static final Duration RECOVERY_MAX = Duration.ofSeconds(17);
 
     /// The sentinels and the cluster give up on a silent primary after this time, which
-    /// `docs/operations.md` recommends.
+    /// `docs/operations/operations.md` recommends.
     private static final int DOWN_AFTER_MILLIS = 5_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

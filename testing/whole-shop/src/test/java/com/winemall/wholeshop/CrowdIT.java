@@ -81,6 +81,6 @@ class CrowdIT {
                                 Objects::nonNull);
         var file = Files.writeString(directory.resolve("admissions.ndjson"), log.body().asString());
         return new InstalledProgram(Path.of(System.getProperty("java.home"), "bin", "java"))
-                .run("../../docs/VerifyAdmissions.java", sale, file.toString());
+                .run("../../docs/reference/VerifyAdmissions.java", sale, file.toString());
     }
 }

@@ -40,7 +40,7 @@ class DocumentedCommandsIT {
     @Test
     void the_six_lines_of_the_local_mall_buy_a_wine() throws IOException {
         new OfferClient(MALL.client(), MALL.admin()).wine("Almaviva", 2);
-        var lines = blocks("local-mall.md", "sh").getFirst().lines().toList();
+        var lines = blocks("getting-started/local-mall.md", "sh").getFirst().lines().toList();
 
         var answers = bash(String.join("\n", lines.subList(0, lines.size() - 1)));
 
@@ -56,7 +56,7 @@ class DocumentedCommandsIT {
         var key = MALL.client().post("/api/keys", MALL.admin(), till).expect(201).body().get("key");
         Files.writeString(directory.resolve("sales.csv"), "sku,quantity\nBAR-2019,1\n");
         var commands =
-                String.join("\n", blocks("integrations.md", "sh"))
+                String.join("\n", blocks("how-to/integrations.md", "sh"))
                         .replace("https://shop.example", "http://localhost:8080");
 
         var output = bash(CURL_WITH_STATUS + "KEY=" + key + "\n" + commands);
@@ -102,14 +102,14 @@ class DocumentedCommandsIT {
 
     private List<String> statusesOf(String call) throws IOException {
         var command = call.replace("<service>", "order-service");
-        var output = bash(blocks("runbook.md", "sh").getFirst() + CURL_WITH_STATUS + command);
+        var output = bash(blocks("operations/runbook.md", "sh").getFirst() + CURL_WITH_STATUS + command);
         assertThat(output).contains("HTTP");
         return find("HTTP (\\d+)", output);
     }
 
     /// Leaves out the definitions of `ask` and `post`, and pipelines, which hide their answers.
     private static Stream<String> callsOfTheRunbook() throws IOException {
-        return Stream.concat(commands("runbook.md"), inlineCode("runbook.md").stream())
+        return Stream.concat(commands("operations/runbook.md"), inlineCode("operations/runbook.md").stream())
                 .filter(line -> line.matches("(ask|post|curl) [^|]+"))
                 .distinct();
     }
@@ -125,7 +125,7 @@ class DocumentedCommandsIT {
     }
 
     static Stream<String> statementsOfTheRunbook() throws IOException {
-        return blocks("runbook.md", "sql").stream().filter(it -> !it.startsWith("create database"));
+        return blocks("operations/runbook.md", "sql").stream().filter(it -> !it.startsWith("create database"));
     }
 
     private static String newOrder() {

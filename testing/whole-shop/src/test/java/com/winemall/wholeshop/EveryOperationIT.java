@@ -28,9 +28,9 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Calls every operation of `docs/openapi.yaml` with random requests that are valid by it. The shop
-/// may refuse them, but must not fail. `-Dmall.seed` and `-Dmall.rounds` try other and more
-/// requests.
+/// Calls every operation of `docs/reference/openapi.yaml` with random requests that are valid by
+/// it. The shop may refuse them, but must not fail. `-Dmall.seed` and `-Dmall.rounds` try other and
+/// more requests.
 @Tag(OpenMall.ONE_PROCESS)
 class EveryOperationIT {
 
@@ -43,7 +43,7 @@ class EveryOperationIT {
     private final Random random = new Random(SEED);
     private final JsonNode document =
             JSON.valueToTree(
-                    new Yaml().<Object>load(Files.readString(Path.of("../../docs/openapi.yaml"))));
+                    new Yaml().<Object>load(Files.readString(Path.of("../../docs/reference/openapi.yaml"))));
     private final RandomValues values = new RandomValues(document, random);
 
     EveryOperationIT() throws IOException {}

@@ -503,7 +503,7 @@ class FailoverIT {
                         files.resolve("admissions.ndjson"));
         var keys = download("/api/sales/receipt-keys", files.resolve("keys.json"));
         return new InstalledProgram(Path.of(System.getProperty("java.home"), "bin", "java"))
-                .run("../../docs/VerifyAdmissions.java", release, log, receipt, keys);
+                .run("../../docs/reference/VerifyAdmissions.java", release, log, receipt, keys);
     }
 
     private static String download(String path, Path file) throws IOException {

@@ -25,12 +25,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Compares `docs/openapi.yaml` with the running shop.
+/// Compares `docs/reference/openapi.yaml` with the running shop.
 @Tag("nightly")
 @Tag(OpenMall.ONE_PROCESS)
 class GeneratedClientIT {
 
-    private static final Path DOCUMENT = Path.of("../../docs/openapi.yaml");
+    private static final Path DOCUMENT = Path.of("../../docs/reference/openapi.yaml");
     private static final URI SHOP = URI.create("http://localhost:8080");
 
     @RegisterExtension private static final OpenMall MALL = new OpenMall();

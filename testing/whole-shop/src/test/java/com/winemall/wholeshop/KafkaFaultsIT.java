@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// "Kafka data loss" and "Consumer offsets reset" of `docs/runbook.md`.
+/// "Kafka data loss" and "Consumer offsets reset" of `docs/operations/runbook.md`.
 @Tag("nightly")
 @Tag(OpenMall.ONE_PROCESS)
 class KafkaFaultsIT {

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// "Restore a backup" in `docs/operations.md`, step by step: the databases are backed up one after
-/// the other while customers order and pay, and then PostgreSQL, Kafka and Redis lose their disks.
+/// "Restore a backup" in `docs/operations/operations.md`, step by step: the databases are backed up
+/// one after the other while customers order and pay, and then PostgreSQL, Kafka and Redis lose
+/// their disks.
 @Tag("nightly")
 @Tag(OpenMall.ONE_PROCESS)
 class RestoreIT {

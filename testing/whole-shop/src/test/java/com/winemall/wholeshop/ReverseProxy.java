@@ -15,16 +15,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/// A proxy with HTTPS at [OpenMall#SHOP_URL], configured as `docs/operations.md` says. Only the
-/// host and the paths differ, it listens on the loopback interface, and HAProxy takes fewer
-/// connections.
+/// A proxy with HTTPS at [OpenMall#SHOP_URL], configured as `docs/operations/operations.md` says.
+/// Only the host and the paths differ, it listens on the loopback interface, and HAProxy takes
+/// fewer connections.
 final class ReverseProxy implements AutoCloseable {
 
     static final URI PLAIN_ADDRESS = URI.create("http://localhost:8079");
 
     private static final String STATISTICS = "/load-balancer";
     private static final URI SHOP = URI.create(OpenMall.SHOP_URL);
-    private static final Path DOCUMENT = Path.of("../../docs/operations.md");
+    private static final Path DOCUMENT = Path.of("../../docs/operations/operations.md");
 
     private final Process process;
 

@@ -50,7 +50,7 @@ final class TwoVersions implements AutoCloseable {
 
     /// The description of the API that the previous release has published.
     static Path previousDescription() {
-        return PREVIOUS_BUILD.resolve("docs/openapi.yaml");
+        return PREVIOUS_BUILD.resolve("docs/reference/openapi.yaml");
     }
 
     Part previous(String service) {

@@ -72,7 +72,7 @@ class PortOneAdultCheckClient implements AdultCheck {
 
     private static String require(String setting, @Nullable String value) {
         return InvalidSettingException.require(
-                SETTINGS + setting, value, "Copy it from PortOne's console, see docs/payments.md");
+                SETTINGS + setting, value, "Copy it from PortOne's console, see docs/operations/payments.md");
     }
 
     @Override
@@ -143,7 +143,7 @@ class PortOneAdultCheckClient implements AdultCheck {
         if (person.ci() == null || person.birthDate() == null) {
             // Kakao's certificate at KG Inicis, and all certificates at KCP, come without a CI
             // unless the merchant's contract includes it.
-            log.warn("identification without CI or birth date; see docs/payments.md");
+            log.warn("identification without CI or birth date; see docs/operations/payments.md");
             return new Answer.Incomplete();
         }
         return new Answer.Identified(person.ci(), person.birthDate().getYear());

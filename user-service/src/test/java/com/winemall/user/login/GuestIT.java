@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The threat model of guest checkout in `docs/security.md`.
+/// The threat model of guest checkout in `docs/operations/security.md`.
 @UserServiceTest
 class GuestIT {
 

@@ -82,7 +82,7 @@ public class OpenApiAutoConfiguration {
 
             Amounts are integers in minor units of the shop's currency. Each operation lists its \
             roles, and the caller needs one of them. Every user has the role `CUSTOMER`, and no \
-            API key has it. `docs/http-api.md` covers pagination, rate limits and idempotency.
+            API key has it. `docs/reference/http-api.md` covers pagination, rate limits and idempotency.
 
             Errors are RFC 9457 problem details. Besides its own problem codes, every operation \
             can return %s.\

@@ -123,7 +123,7 @@ class SagaController {
             summary = "Retrieve a saga",
             description =
                     """
-                    Returns an order's saga and its log. See `docs/asyncapi.yaml` for the message
+                    Returns an order's saga and its log. See `docs/reference/asyncapi.yaml` for the message
                     formats. After 90 days, the log retains only timeline entries.
                     """)
     @RolesAllowed("ADMIN")

@@ -173,7 +173,7 @@ class RefundController {
                     customer and to staff.
 
                     `status` is `PENDING` until the customer is repaid, and reverts to `PENDING` if
-                    the refund fails later. `state` gives the detail; see `docs/payments.md`.
+                    the refund fails later. `state` gives the detail; see `docs/operations/payments.md`.
                     Refunds of offline payments are `DUE` until staff settle them, or `SET_OFF` if
                     offset against an unpaid balance.
                     """)

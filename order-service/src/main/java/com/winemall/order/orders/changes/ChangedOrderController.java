@@ -69,7 +69,7 @@ class ChangedOrderController {
             description =
                     """
                     Returns the orders that changed since a cursor. Fails with `CURSOR_INVALIDATED`
-                    after a database restore. See `docs/integrations.md` for how to consume the
+                    after a database restore. See `docs/how-to/integrations.md` for how to consume the
                     feed.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})

@@ -172,7 +172,7 @@ class OrderController {
             summary = "Retrieve an order",
             description =
                     """
-                    Customers can retrieve only their own orders. See `docs/http-api.md` for the
+                    Customers can retrieve only their own orders. See `docs/reference/http-api.md` for the
                     order statuses.
 
                     - Until stock is reserved, lines have no names and their prices are 0. `name`

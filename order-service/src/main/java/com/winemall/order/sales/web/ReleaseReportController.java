@@ -121,7 +121,7 @@ class ReleaseReportController {
                     """
                     Returns all admissions in order, as a tamper-evident hash chain. Fails with
                     `WRONG_STATUS` until the release is closed or the ballot's result is published.
-                    Ballot responses include an `ETag`. See `docs/admission-log.md` for the format.
+                    Ballot responses include an `ETag`. See `docs/reference/admission-log.md` for the format.
                     """)
     @PermitAll
     @ProblemCodes({"404 SALE_NOT_FOUND", "409 WRONG_STATUS"})
@@ -144,7 +144,7 @@ class ReleaseReportController {
                     """
                     Returns all lots (draw entries) in draw order, as a hash chain. Fails with
                     `WRONG_STATUS` until the release is closed or the ballot's entry list is
-                    published. Ballot responses include an `ETag`. See `docs/admission-log.md` for
+                    published. Ballot responses include an `ETag`. See `docs/reference/admission-log.md` for
                     the format.
                     """)
     @PermitAll
@@ -168,7 +168,7 @@ class ReleaseReportController {
                     """
                     Accounts for every bottle in the ballot. The log grows as orders change, and the
                     response includes an `ETag`. Fails with `WRONG_STATUS` until the result is
-                    published. Returns 404 for other sale types. See `docs/admission-log.md` for the
+                    published. Returns 404 for other sale types. See `docs/reference/admission-log.md` for the
                     format.
                     """)
     @PermitAll
@@ -197,7 +197,7 @@ class ReleaseReportController {
             description =
                     """
                     Returns the signed receipt for the caller's latest draw entry, even after the
-                    draw. See `docs/admission-log.md` for the format.
+                    draw. See `docs/reference/admission-log.md` for the format.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 ENTRY_NOT_FOUND", "404 SALE_NOT_FOUND"})

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// Derives requests from `docs/openapi.yaml`: each GET operation without filters, and with each
-/// value of each filter. A parameter without example values fails the test.
+/// Derives requests from `docs/reference/openapi.yaml`: each GET operation without filters, and
+/// with each value of each filter. A parameter without example values fails the test.
 final class Lookups {
 
     private static final String ALL = "scope=all";
@@ -45,7 +45,7 @@ final class Lookups {
     }
 
     List<Request> requests() {
-        var paths = YAMLMapper.shared().readTree(Path.of("../../docs/openapi.yaml")).get("paths");
+        var paths = YAMLMapper.shared().readTree(Path.of("../../docs/reference/openapi.yaml")).get("paths");
         return paths.propertyStream()
                 .filter(path -> path.getValue().has("get"))
                 .flatMap(path -> requests(path.getKey(), path.getValue().get("get")))

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// before it. The services share this JVM, so killing one stops only its Kafka consumers.
 class TutorialIT extends Journey {
 
-    private static final Path TUTORIAL = Path.of("../../docs/tutorial.md");
+    private static final Path TUTORIAL = Path.of("../../docs/getting-started/tutorial.md");
     private static final Pattern BLOCK = Pattern.compile("(?s)```(sh|text)\n(.*?)```");
 
     /// Matches a `./mall` command, or the lines up to the next one.

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("by-name")
 class InstallationIT {
 
-    private static final String GUIDE = "installation.md";
+    private static final String GUIDE = "operations/installation.md";
     private static final String README = "../deploy/compose/README.md";
     private static final String DOMAIN = "shop.localhost";
     private static final int BOTTLES = 12;
@@ -114,10 +114,10 @@ class InstallationIT {
         var wine = merchant.addWine(BOTTLES);
         merchant.awaitStock(wine, BOTTLES);
 
-        server.run(commandWith("operations.md", "small.yaml down"));
+        server.run(commandWith("operations/operations.md", "small.yaml down"));
 
         merchant.awaitStock(wine, BOTTLES);
-        var reset = commandWith("runbook.md", "docker compose exec user-service");
+        var reset = commandWith("operations/runbook.md", "docker compose exec user-service");
         assertThat(server.run(reset.replace("ADDRESS", server.setting("WINEMALL_ADMIN_EMAIL"))))
                 .contains("/reset?token=");
     }

@@ -33,16 +33,16 @@ class MonitoringTest {
     void an_alert_without_its_section_is_found() {
         var planted =
                 watched(
-                        alert("NoSection", "docs/runbook.md#nowhere"),
-                        alert("NotNamed", "docs/runbook.md#service-down"),
+                        alert("NoSection", "docs/operations/runbook.md#nowhere"),
+                        alert("NotNamed", "docs/operations/runbook.md#service-down"),
                         alert("NoRunbook", "null"),
-                        alert("Fine", "docs/runbook.md#service-down"),
-                        new Alert("Unclear", "up", "shrug", "docs/runbook.md#service-down"));
+                        alert("Fine", "docs/operations/runbook.md#service-down"),
+                        new Alert("Unclear", "up", "shrug", "docs/operations/runbook.md#service-down"));
 
         assertThat(planted.helpless())
                 .containsExactly(
-                        "NoSection: there is no docs/runbook.md#nowhere",
-                        "NotNamed: docs/runbook.md#service-down does not name it",
+                        "NoSection: there is no docs/operations/runbook.md#nowhere",
+                        "NotNamed: docs/operations/runbook.md#service-down does not name it",
                         "NoRunbook: there is no null",
                         "Unclear: severity shrug");
     }

@@ -26,7 +26,7 @@ public record Watched(List<Alert> alerts, List<Panel> panels, Map<String, String
     private static final Set<String> OF_PROMETHEUS = Set.of("up");
 
     private static final Set<String> SEVERITIES = Set.of("page", "warning", "ticket");
-    private static final String RUNBOOK = "docs/runbook.md#";
+    private static final String RUNBOOK = "docs/operations/runbook.md#";
 
     /// @param severity the severity: `page`, `warning` or `ticket`
     public record Alert(String name, String expression, String severity, String runbookUrl) {}
@@ -40,7 +40,7 @@ public record Watched(List<Alert> alerts, List<Panel> panels, Map<String, String
             return new Watched(
                     alerts(monitoring.resolve("alerts.yaml")),
                     panels(monitoring.resolve("dashboards")),
-                    sections(Files.readString(project.resolve("docs/runbook.md"))));
+                    sections(Files.readString(project.resolve("docs/operations/runbook.md"))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -207,7 +207,7 @@ public final class DemoCommand implements Callable<Integer> {
                             + " Redis is flushed. Uses production rate limits while it runs.")
     int bots() throws InterruptedException, IOException {
         var context = Context.current();
-        var verifier = context.home().project().resolve("docs/VerifyAdmissions.java");
+        var verifier = context.home().project().resolve("docs/reference/VerifyAdmissions.java");
         var admin = context.adminToken();
         boolean allHold;
         try (var _ = DemoSettings.withProductionLimits(context, out())) {

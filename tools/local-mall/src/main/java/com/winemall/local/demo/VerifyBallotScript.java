@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/// Runs `docs/verify-ballot.mjs`, the published verifier of ballots.
+/// Runs `docs/reference/verify-ballot.mjs`, the published verifier of ballots.
 ///
 /// @param project the root of the repository
 public record VerifyBallotScript(Path project) {
@@ -54,11 +54,11 @@ public record VerifyBallotScript(Path project) {
         }
     }
 
-    /// Runs `docs/verify-ballot.mjs` with the Node.js on the `PATH`.
+    /// Runs `docs/reference/verify-ballot.mjs` with the Node.js on the `PATH`.
     public Verdict verify(Evidence evidence) throws IOException, InterruptedException {
         List<Path> files = new ArrayList<>();
         try {
-            var command = new ArrayList<>(List.of("node", "docs/verify-ballot.mjs"));
+            var command = new ArrayList<>(List.of("node", "docs/reference/verify-ballot.mjs"));
             for (var content :
                     List.of(
                             evidence.sale(),

@@ -1,5 +1,5 @@
 -- Decides about arrivals, in their order. Returns the entries of a draw that was due, and a reply for each
--- arrival. docs/admission-log.md has the rules.
+-- arrival. docs/reference/admission-log.md has the rules.
 local writer, steps_left, watermark = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3]) or math.huge
 local ticket_seed, terms_count = ARGV[4], tonumber(ARGV[5]) or 0
 

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.core.ballot;
 
-/// The files that a ballot publishes (docs/admission-log.md).
+/// The files that a ballot publishes (docs/reference/admission-log.md).
 public enum BallotFileKind {
     LIST,
     RESULT,

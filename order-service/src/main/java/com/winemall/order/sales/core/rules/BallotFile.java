@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The next lines of a published file, as docs/admission-log.md describes them. Each line has the
-/// hash of the line before it. No value needs escaping.
+/// The next lines of a published file, as docs/reference/admission-log.md describes them. Each line
+/// has the hash of the line before it. No value needs escaping.
 final class BallotFile {
 
     private final SaleId offer;

@@ -2,8 +2,8 @@ package com.winemall.order.sales.core.rules;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a line of a ballot's outcomes says. The names are published, and docs/admission-log.md
-/// explains them.
+/// What a line of a ballot's outcomes says. The names are published, and
+/// docs/reference/admission-log.md explains them.
 record BallotOutcome(Event event, int units, @Nullable By by, @Nullable String reason) {
 
     static final String ACCOUNT_DELETED = "ACCOUNT_DELETED";
