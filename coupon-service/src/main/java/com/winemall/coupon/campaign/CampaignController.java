@@ -2,7 +2,7 @@ package com.winemall.coupon.campaign;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.coupon.CouponApiProblem;
-import com.winemall.firstcome.upkeep.PoolService;
+import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;

@@ -6,7 +6,7 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.postgres.LotteryRepository;
-import com.winemall.firstcome.upkeep.PoolService;
+import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Clock;

@@ -11,7 +11,7 @@ import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.firstcome.proof.AdmissionReceiptSigner;
+import com.winemall.firstcome.receipt.AdmissionReceiptSigner;
 import com.winemall.starter.IdGenerator;
 import java.time.Duration;
 import java.util.List;

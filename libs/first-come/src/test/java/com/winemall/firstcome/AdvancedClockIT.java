@@ -18,7 +18,7 @@ import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.redis.WatermarkTracker;
 import com.winemall.firstcome.redis.WatermarkTracker.Watermark;
-import com.winemall.firstcome.upkeep.PoolService;
+import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
 import java.time.Duration;

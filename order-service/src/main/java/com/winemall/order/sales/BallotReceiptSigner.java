@@ -1,7 +1,7 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.firstcome.proof.AdmissionReceiptSigner;
+import com.winemall.firstcome.receipt.AdmissionReceiptSigner;
 import com.winemall.order.sales.core.ballot.BallotEntry;
 import com.winemall.order.sales.core.sale.BallotTerms;
 import com.winemall.order.sales.core.sale.Offer;

@@ -4,7 +4,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.postgres.LotteryRepository;
-import com.winemall.firstcome.upkeep.PoolService;
+import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.order.sales.core.sale.ReleasePoolService;
 import com.winemall.order.sales.core.sale.Sale;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.firstcome.upkeep.PoolService;
+import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.order.orders.ResponseTimeoutPolicy;
 import com.winemall.order.sales.core.rules.LockedOffer;
 import com.winemall.order.sales.core.rules.LockedSale;

@@ -33,7 +33,7 @@ import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.redis.PoolScriptClient;
-import com.winemall.firstcome.upkeep.PoolService;
+import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;

@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Lot;
-import com.winemall.firstcome.proof.AdmissionReceiptSigner;
+import com.winemall.firstcome.receipt.AdmissionReceiptSigner;
 import com.winemall.order.sales.core.sale.Eligibility;
 import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.order.sales.web.EntryView.EntryItem;

@@ -2,7 +2,7 @@ package com.winemall.order.sales.web;
 
 import com.winemall.firstcome.pool.PoolView;
 import com.winemall.firstcome.postgres.LotteryRepository;
-import com.winemall.firstcome.upkeep.PoolService;
+import com.winemall.firstcome.reconciliation.PoolService;
 import com.winemall.order.sales.AllocationRepository;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.core.allocation.AllocationOrder;

@@ -1,5 +1,5 @@
 /// What becomes of the orders of customers who delete their accounts.
 @NullMarked
-package com.winemall.order.orders.leaving;
+package com.winemall.order.orders.accounts;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package com.winemall.order.orders.leaving;
+package com.winemall.order.orders.accounts;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package com.winemall.firstcome.proof;
+package com.winemall.firstcome.receipt;
 
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.Lot;

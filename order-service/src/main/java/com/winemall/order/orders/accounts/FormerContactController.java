@@ -1,4 +1,4 @@
-package com.winemall.order.orders.leaving;
+package com.winemall.order.orders.accounts;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.Contact;

@@ -1,4 +1,4 @@
-package com.winemall.firstcome.upkeep;
+package com.winemall.firstcome.reconciliation;
 
 import com.winemall.firstcome.admission.DirtyPoolQueue;
 import com.winemall.firstcome.pool.FirstComeLimits;

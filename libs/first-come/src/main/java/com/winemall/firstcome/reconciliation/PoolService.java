@@ -1,4 +1,4 @@
-package com.winemall.firstcome.upkeep;
+package com.winemall.firstcome.reconciliation;
 
 import com.winemall.firstcome.admission.DirtyPoolQueue;
 import com.winemall.firstcome.pool.ItemKey;
@@ -11,7 +11,7 @@ import com.winemall.firstcome.postgres.JdbcAdmissionRepository;
 import com.winemall.firstcome.postgres.JdbcAdmissionRepository.Sums;
 import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.redis.PoolScriptClient;
-import com.winemall.firstcome.upkeep.PoolAudit.Side;
+import com.winemall.firstcome.reconciliation.PoolAudit.Side;
 import com.winemall.starter.database.commit.AfterCommit;
 import java.time.Instant;
 import java.util.ArrayList;

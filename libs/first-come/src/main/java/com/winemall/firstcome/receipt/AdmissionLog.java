@@ -1,4 +1,4 @@
-package com.winemall.firstcome.proof;
+package com.winemall.firstcome.receipt;
 
 import static com.winemall.firstcome.pool.Lottery.hash;
 

@@ -1,4 +1,4 @@
-package com.winemall.firstcome.upkeep;
+package com.winemall.firstcome.reconciliation;
 
 import com.winemall.audit.Repair;
 import com.winemall.audit.RepairKind;

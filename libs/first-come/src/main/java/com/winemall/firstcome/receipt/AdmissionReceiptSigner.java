@@ -1,4 +1,4 @@
-package com.winemall.firstcome.proof;
+package com.winemall.firstcome.receipt;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
