@@ -7,7 +7,9 @@ import { SaleMethodFields } from "../../main/web/console/settings/PaymentMethodF
 vi.mock("../../main/web/common/useLoaded", () => ({
   useLoaded: (path: string) => ({
     data:
-      path === "/api/shop" ? { paymentMethods: ["PROVIDER", "TRANSFER"] } : [{ id: "1", name: "Club" }],
+      path === "/api/shop"
+        ? { paymentMethods: ["PROVIDER", "TRANSFER"] }
+        : [{ id: "1", name: "Club" }],
   }),
 }));
 

@@ -23,10 +23,7 @@ function read(): Draft {
 }
 
 const save = <Part extends keyof Draft>(part: Part, value: Draft[Part]) =>
-  sessionStorage.setItem(
-    KEY,
-    JSON.stringify({ ...read(), [part]: value, owner: user.get()?.id }),
-  );
+  sessionStorage.setItem(KEY, JSON.stringify({ ...read(), [part]: value, owner: user.get()?.id }));
 
 export const discardDraft = () => sessionStorage.removeItem(KEY);
 

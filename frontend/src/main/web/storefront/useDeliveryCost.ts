@@ -3,8 +3,10 @@ import type { Api, FulfilmentTypes } from "../common/api";
 import { money } from "../common/format";
 import { useLoaded } from "../common/useLoaded";
 
-export const costOfDelivery = (offered: FulfilmentTypes | Api["AgreedConditions"], subtotal: number) =>
-  subtotal < (offered.deliveryFreeFrom ?? Infinity) ? (offered.deliveryCost ?? 0) : 0;
+export const costOfDelivery = (
+  offered: FulfilmentTypes | Api["AgreedConditions"],
+  subtotal: number,
+) => (subtotal < (offered.deliveryFreeFrom ?? Infinity) ? (offered.deliveryCost ?? 0) : 0);
 
 /**
  * Returns the delivery cost for this subtotal if the shop offers no pick-up, so that every order

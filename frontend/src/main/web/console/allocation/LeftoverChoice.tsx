@@ -7,7 +7,9 @@ import { text } from "../text";
 
 /** Converts the field's value to the form that the API expects. */
 export const leftoverOf = (chosen: string): Allocation["leftover"] =>
-  chosen === "SALE" || chosen === "STAFF" ? { to: chosen } : { to: "RELEASE", targetReleaseId: chosen };
+  chosen === "SALE" || chosen === "STAFF"
+    ? { to: chosen }
+    : { to: "RELEASE", targetReleaseId: chosen };
 
 /**
  * Lets staff choose what happens to the bottles that customers do not take. A release can be chosen

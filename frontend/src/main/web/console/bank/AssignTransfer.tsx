@@ -60,7 +60,9 @@ export function AssignTransfer({ transfer, reload }: Props) {
       {isOpen && <OrderChoice amount={transfer.amount} chosen={order} onChoose={choose} />}
       {effect && order && (
         <>
-          <p class="notice warning">{effectText(effect, transfer, order.offlinePayment!.missing)}</p>
+          <p class="notice warning">
+            {effectText(effect, transfer, order.offlinePayment!.missing)}
+          </p>
           <label class="check" key={effect}>
             <input type="checkbox" name="accept" required />
             <span>{words.accept}</span>

@@ -123,7 +123,10 @@ function Line({ of: line }: { of: Saga["lines"][number] }) {
 }
 
 function Participations({ of }: { of: string }) {
-  const { data, isAway } = useLoaded(apiPath("/api/customers/{id}/participations", { id: of }), () => PACE);
+  const { data, isAway } = useLoaded(
+    apiPath("/api/customers/{id}/participations", { id: of }),
+    () => PACE,
+  );
   return (
     <Section title={words.sales} span={8}>
       <ul class="stories">
@@ -138,7 +141,8 @@ function Participations({ of }: { of: string }) {
 }
 
 function ParticipationSummary({ participation }: { participation: Participation }) {
-  const { saleId, name, opensAt, endsAt, share, requested, cancellationMessage, isOver } = participation;
+  const { saleId, name, opensAt, endsAt, share, requested, cancellationMessage, isOver } =
+    participation;
   const steps = stepsOf(participation);
   const area = share ? "allocations" : "sales";
   const [verdict, look] = verdictOf(participation);
@@ -150,7 +154,10 @@ function ParticipationSummary({ participation }: { participation: Participation 
         <h3>{may(area) ? <a href={`/console/${area}/${saleId}`}>{name}</a> : name}</h3>
         <span class={`badge ${look}`}>{verdict}</span>
         <span class="soft">
-          {words.opened({ at: `${longDay(opensAt)} ${time(opensAt)}`, units: participation.quantity })}
+          {words.opened({
+            at: `${longDay(opensAt)} ${time(opensAt)}`,
+            units: participation.quantity,
+          })}
         </span>
       </div>
       {share && !share.removed && (
@@ -165,7 +172,9 @@ function ParticipationSummary({ participation }: { participation: Participation 
           {story} {order && <OrderLink id={order.id} />}
         </p>
       ))}
-      {requested > 0 && <p>{words.request({ requested, granted: participation.granted, isOver })}</p>}
+      {requested > 0 && (
+        <p>{words.request({ requested, granted: participation.granted, isOver })}</p>
+      )}
       {cancellationMessage && <p>{words.saleCancelled({ message: cancellationMessage })}</p>}
     </li>
   );

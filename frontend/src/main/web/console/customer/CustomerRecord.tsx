@@ -122,10 +122,9 @@ export function CustomerActions({ of: user, loaded, reload }: Props & RecordProp
             title={words.withdrawTitle({ name: user.name })}
             keep={text.keep}
             action={() =>
-              call(
-                "DELETE",
-                apiPath("/api/users/{id}/marketing-consent", { id: user.id }),
-              ).then(changed)
+              call("DELETE", apiPath("/api/users/{id}/marketing-consent", { id: user.id })).then(
+                changed,
+              )
             }
           >
             <p>{words.withdrawDetail}</p>
@@ -134,9 +133,9 @@ export function CustomerActions({ of: user, loaded, reload }: Props & RecordProp
         {user.role === "CUSTOMER" && (
           <BlockButton of={user} isBlocked={!!record.block} reload={changed} />
         )}
-        {user.role === "CUSTOMER" &&
-          !user.unclaimed &&
-          mayCall("POST /api/users/{id}/erasure") && <EraseButton of={user} />}
+        {user.role === "CUSTOMER" && !user.unclaimed && mayCall("POST /api/users/{id}/erasure") && (
+          <EraseButton of={user} />
+        )}
       </MoreActions>
     </>
   );

@@ -59,7 +59,10 @@ export function storyOf(order: Order): string {
 const during = ({ opensAt }: Participation, at: string, format = seconds) =>
   isSameDay(at, opensAt) ? format(at) : `${day(at)} ${format(at)}`;
 
-function storyOfAttempt(participation: Participation, { result, at, position, lastSoldAt }: Attempt) {
+function storyOfAttempt(
+  participation: Participation,
+  { result, at, position, lastSoldAt }: Attempt,
+) {
   // If the last bottle was sold in the same second as this attempt, the time is shown with
   // milliseconds, so that it is clear which came first.
   const format = lastSoldAt && seconds(lastSoldAt) === seconds(at) ? milliseconds : seconds;
@@ -83,7 +86,10 @@ function storyOfAttempt(participation: Participation, { result, at, position, la
 /** Attempts and orders, oldest first. */
 export function stepsOf(participation: Participation): { story: string; order?: Order }[] {
   return [
-    ...participation.attempts.map((it) => ({ at: it.at, story: storyOfAttempt(participation, it) })),
+    ...participation.attempts.map((it) => ({
+      at: it.at,
+      story: storyOfAttempt(participation, it),
+    })),
     ...participation.orders.map((order) => ({
       at: order.placedAt,
       story: `${words.gotBottles({ at: during(participation, order.placedAt), units: bottlesIn([order]) })} ${storyOf(order)}`,
@@ -97,7 +103,8 @@ const bottlesIn = (orders: Order[]) =>
 
 /** The short answer to "Do I get a bottle?". */
 export function verdictOf(participation: Participation): [label: string, look: string] {
-  const bottles = (look: string) => bottlesIn(participation.orders.filter((it) => lookOf(it) === look));
+  const bottles = (look: string) =>
+    bottlesIn(participation.orders.filter((it) => lookOf(it) === look));
   if (bottles("warning") > 0)
     return [words.verdicts.toPay({ units: bottles("warning") }), "warning"];
   if (bottles("success") > 0)

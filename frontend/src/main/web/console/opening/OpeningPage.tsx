@@ -87,7 +87,9 @@ export function OpeningPage() {
             {gaps.includes("NOTICES") && <a href={paths.legalSettings}>{words.addNotices}</a>}
           </Step>
           <Step {...step("email")}>
-            {email.data && email.data.provider !== "NONE" && <TestEmailForm onSent={email.reload} />}
+            {email.data && email.data.provider !== "NONE" && (
+              <TestEmailForm onSent={email.reload} />
+            )}
           </Step>
           <Step {...step("payments")}>
             <a href={paths.orderSettings}>{text.settings.methods.choose}</a>

@@ -44,7 +44,11 @@ export function TransfersPage() {
         <Rows
           {...list}
           title={words.awaitedTransfers}
-          path={apiPath("/api/offline-payments", { state: "AWAITED", method: "TRANSFER", size: 50 })}
+          path={apiPath("/api/offline-payments", {
+            state: "AWAITED",
+            method: "TRANSFER",
+            size: 50,
+          })}
           none={words.noTransfers}
         />
       )}

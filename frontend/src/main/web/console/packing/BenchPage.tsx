@@ -93,7 +93,8 @@ function Packing({ order, post, isBusy }: Props) {
   const deliveryMethod = order.fulfilment?.type;
   const isComplete = order.lines.every((line) => counts[line.productId] === line.quantity);
   useEffect(() => {
-    const isToConfirm = order.contentsChangedAt || (deliveryMethod === "DELIVERY" && !order.packedAt);
+    const isToConfirm =
+      order.contentsChangedAt || (deliveryMethod === "DELIVERY" && !order.packedAt);
     if (isComplete && isToConfirm) post("packing");
   }, [isComplete]);
 

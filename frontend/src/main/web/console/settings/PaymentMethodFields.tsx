@@ -158,7 +158,9 @@ export function SaleMethodFields({ of = [], onChoose }: SaleProps) {
         <input
           type="checkbox"
           checked={!own}
-          onInput={() => choose(own ? undefined : among.map((method) => ({ method, groupIds: [] })))}
+          onInput={() =>
+            choose(own ? undefined : among.map((method) => ({ method, groupIds: [] })))
+          }
         />
         <span>{words.asInShop}</span>
       </label>

@@ -158,7 +158,9 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
         </button>
       ) : (
         <button class="button primary" type="button" aria-disabled={isBusy} onClick={take}>
-          {campaign.remaining > 0 ? text.take : text.joinWaitlist({ position: campaign.waiting + 1 })}
+          {campaign.remaining > 0
+            ? text.take
+            : text.joinWaitlist({ position: campaign.waiting + 1 })}
         </button>
       )}
     </li>

@@ -115,11 +115,7 @@ export function ProfilePage() {
             <p class="soft">{text.logsOutEverywhere}</p>
           </Change>
         ) : (
-          <SetPassword
-            title={loginTexts.password}
-            state={text.hasNoPassword}
-            email={user.email}
-          />
+          <SetPassword title={loginTexts.password} state={text.hasNoPassword} email={user.email} />
         )}
         <Passkeys key={factorChanges} of={user} />
         <ProviderLinks hasPassword={hasPassword} />

@@ -90,7 +90,10 @@ const Cancelled = ({ words }: { words: string }) => (
   </>
 );
 
-function headline({ cancellationMessage, status, quantity, taken, endsAt }: OwnAllocation, pack: number) {
+function headline(
+  { cancellationMessage, status, quantity, taken, endsAt }: OwnAllocation,
+  pack: number,
+) {
   const text = releaseTexts.allocation;
   const until = dayAndTime(endsAt);
   if (cancellationMessage) return text.cancelled;

@@ -34,8 +34,7 @@ export function BallotRules({ sale, ballot }: { sale: Sale; ballot: BallotView }
       </p>
       <p>
         {text.paying}{" "}
-        {sale.paymentWindow &&
-          text.timeToPay({ window: duration(secondsOf(sale.paymentWindow)) })}
+        {sale.paymentWindow && text.timeToPay({ window: duration(secondsOf(sale.paymentWindow)) })}
       </p>
       <p>{text.promised}</p>
       <p>{ballot.beacon ? text.beacon({ round: String(ballot.beacon.round) }) : text.noBeacon}</p>

@@ -111,8 +111,7 @@ function Status({ sale, opening, own: { entry, reload }, RemindMe }: Props) {
   const at = time(opening.at);
   if (sale.cancellationMessage) return <Cancelled words={sale.cancellationMessage} />;
   if (sale.status === "CLOSED") return <StatusPanel title={words.closed} settled />;
-  if (entry?.outcome === "QUEUED")
-    return <EntryQueue sale={sale} entry={entry} reload={reload} />;
+  if (entry?.outcome === "QUEUED") return <EntryQueue sale={sale} entry={entry} reload={reload} />;
   if (sale.status === "PAUSED") return <UnderWay {...words.paused} />;
   if (entry?.outcome === "IN_LOTTERY")
     return <InLottery sale={sale.id} entry={entry} reload={reload} />;

@@ -19,8 +19,11 @@ type Props = OrderProps & { choices: OrderChoices };
 /** The payment methods that an order may use, and the button that goes on with the chosen one. */
 export function MethodChoice(props: Props) {
   const { order, choices } = props;
-  const { data, problem } = useLoaded(apiPath("/api/orders/{id}/payment-methods", { id: order.id }));
-  const methods = data?.methods.filter(({ method }) => method !== order.offlinePayment?.method) ?? [];
+  const { data, problem } = useLoaded(
+    apiPath("/api/orders/{id}/payment-methods", { id: order.id }),
+  );
+  const methods =
+    data?.methods.filter(({ method }) => method !== order.offlinePayment?.method) ?? [];
   const { chosen, field } = useMethodChoice(methods, {
     isDelivery: choices.isDelivery,
     movesDeadline: !order.offlinePayment,

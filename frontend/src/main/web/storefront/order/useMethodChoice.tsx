@@ -19,7 +19,9 @@ export function useMethodChoice(
   { isDelivery, movesDeadline, proposed }: Options,
 ) {
   const [picked, pick] = useDraft("method");
-  const possible = methods.map(({ method }) => method).filter((method) => method !== "AT_PICKUP" || !isDelivery);
+  const possible = methods
+    .map(({ method }) => method)
+    .filter((method) => method !== "AT_PICKUP" || !isDelivery);
   const chosen = possible.find((method) => method === (picked ?? proposed)) ?? possible[0];
   const hintOf = (method: PaymentMethod, within: string | undefined) =>
     possible.includes(method)

@@ -48,9 +48,7 @@ function OneWine({ sale, reload, story }: Props) {
   const product = useLoaded(apiPath("/api/products/{id}", { id: sale.productId }));
   const wine = product.data;
   const results = useLoaded(
-    sale.status === "CLOSED"
-      ? apiPath("/api/sales/{id}/statistics", { id: sale.id })
-      : undefined,
+    sale.status === "CLOSED" ? apiPath("/api/sales/{id}/statistics", { id: sale.id }) : undefined,
   );
   const hasGroup = !!sale.tiers?.some((tier) => tier.groupId);
   const later = useLaterPages(hasGroup || sale.status === "CLOSED");

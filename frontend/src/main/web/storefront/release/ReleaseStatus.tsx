@@ -100,7 +100,9 @@ function Status({
   if (entry?.outcome === "QUEUED")
     return <EntryQueue pack={wine.packSize} sale={sale} entry={entry} reload={reload} />;
   if (entry?.outcome === "WAITLISTED") {
-    return <Waitlisted pack={wine.packSize} sale={sale} position={entry.position} reload={reload} />;
+    return (
+      <Waitlisted pack={wine.packSize} sale={sale} position={entry.position} reload={reload} />
+    );
   }
   const isEarly = (sale.status === "SCHEDULED" || opensAt !== sale.startsAt) && secondsLeft > 0;
   if (isEarly && secondsLeft > lotterySeconds(sale) && entry?.outcome !== "IN_LOTTERY") {

@@ -34,7 +34,8 @@ export function RequestMore({ sale, productId, detail, isNew, pack }: Props) {
   });
   const [mayExist, setMayExist] = useState(!isNew);
   const loaded = useLoaded(mayExist ? path : undefined);
-  const request: OwnAllocationRequest | undefined = loaded.data ?? (isNew ? { quantity: 0 } : undefined);
+  const request: OwnAllocationRequest | undefined =
+    loaded.data ?? (isNew ? { quantity: 0 } : undefined);
   const reload = async () => (mayExist ? loaded.reload() : setMayExist(true));
   const { isBusy, problem, run } = useAction();
   const text = releaseTexts.request;

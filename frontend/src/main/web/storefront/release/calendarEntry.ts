@@ -7,10 +7,7 @@ import { titleOf } from "../../common/wineTexts";
 const LENGTH = 15 * 60_000;
 
 /** A link to a calendar entry for the start of a sale (RFC 5545). */
-export function calendarEntry(
-  { id, name, startsAt, items = [] }: Sale,
-  wine: Wine | undefined,
-) {
+export function calendarEntry({ id, name, startsAt, items = [] }: Sale, wine: Wine | undefined) {
   const utc = (at: string | number) => new Date(at).toISOString().replace(/[-:]|\.\d+/g, "");
   const title = `${shop.shopName}: ${wine && items.length < 2 ? titleOf(wine) : name}`;
   const escaped = title.replace(/[\\;,]/g, "\\$&").replace(/\s+/g, " ");

@@ -25,11 +25,7 @@ export function Checklist({ sale }: { sale: Sale }) {
   return (
     <ul class="checklist">
       <li class={isUser ? "done" : ""}>
-        {isUser ? (
-          text.signedIn
-        ) : (
-          <a href={`/login?then=/sales/${sale.id}`}>{text.signInNow}</a>
-        )}
+        {isUser ? text.signedIn : <a href={`/login?then=/sales/${sale.id}`}>{text.signInNow}</a>}
       </li>
     </ul>
   );

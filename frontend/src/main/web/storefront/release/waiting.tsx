@@ -57,8 +57,7 @@ export function Waitlisted({ sale, position, reload, pack }: WaitlistProps) {
       <Unpaid sale={sale} />
       <p class="soft">
         {text.waitlistedDetail}{" "}
-        {sale.paymentWindow &&
-          text.timeToPay({ window: duration(secondsOf(sale.paymentWindow)) })}
+        {sale.paymentWindow && text.timeToPay({ window: duration(secondsOf(sale.paymentWindow)) })}
       </p>
       <div class="row">
         <LeaveButton

@@ -3,7 +3,8 @@ package com.winemall.coupon;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 
-/// The problem codes of coupon-service. Why an order could not use a promo code is in `PromoCodeProblem`.
+/// The problem codes of coupon-service. Why an order could not use a promo code is in
+/// `PromoCodeProblem`.
 public interface CouponApiProblem {
 
     Problem CAMPAIGN_NOT_FOUND =

@@ -62,7 +62,8 @@ class DocsIT {
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.header("Content-Type")).isEqualTo("application/yaml");
-        assertThat(answer.body()).isEqualTo(Files.readString(Path.of("../docs/reference/openapi.yaml")));
+        assertThat(answer.body())
+                .isEqualTo(Files.readString(Path.of("../docs/reference/openapi.yaml")));
     }
 
     @Test

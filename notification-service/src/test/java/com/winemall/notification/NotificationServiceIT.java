@@ -2,9 +2,9 @@ package com.winemall.notification;
 
 import static com.winemall.notification.Neighbours.COUPONS;
 import static com.winemall.notification.Neighbours.LINKS;
+import static com.winemall.notification.Neighbours.NOTICES;
 import static com.winemall.notification.Neighbours.ORDERS;
 import static com.winemall.notification.Neighbours.OUTCOMES;
-import static com.winemall.notification.Neighbours.NOTICES;
 import static com.winemall.notification.Neighbours.SES;
 import static com.winemall.notification.Neighbours.USERS;
 import static com.winemall.test.TestTokens.admin;
@@ -16,8 +16,6 @@ import static org.awaitility.Awaitility.await;
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
@@ -25,6 +23,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
@@ -48,17 +48,17 @@ import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.MarketingDecision;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
-import com.winemall.contracts.user.AccountState;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -373,7 +373,8 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_store_that_moves_is_named_in_an_email_and_in_the_reminder(@Autowired JdbcClient database) {
+    void a_store_that_moves_is_named_in_an_email_and_in_the_reminder(
+            @Autowired JdbcClient database) {
         USERS.send(registered("Jane", "en"));
         var text = LocalizedText.of("Seoul");
         var collectBy = TestClock.now().plus(Duration.ofDays(14));
@@ -1051,7 +1052,9 @@ class NotificationServiceIT {
                         end,
                         now));
         NOTICES.send(new SaleNotice.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
-        NOTICES.send(new SaleNotice.AllocationRequestNotGranted(event, customer, 5, "Spring", now, null));
+        NOTICES.send(
+                new SaleNotice.AllocationRequestNotGranted(
+                        event, customer, 5, "Spring", now, null));
 
         sending.await().until(() -> SES.emailsTo(address).size() >= 5);
         assertThat(SES.emailsTo(address).stream().map(SesServer.Request::subject))
@@ -1348,7 +1351,8 @@ class NotificationServiceIT {
         var method = PaymentMethod.TRANSFER;
         ORDERS.send(
                 new PaymentMethodChosen(
-                        order, 3, customer, method, 170_000, due, null, null, null, null, now, List.of()));
+                        order, 3, customer, method, 170_000, due, null, null, null, null, now,
+                        List.of()));
         await().until(this::amountOfReminder, List.of(170_000L)::equals);
 
         ORDERS.send(

@@ -82,8 +82,8 @@ class TellingCustomersIT {
                         .build();
     }
 
-    /// The tests run these polling jobs themselves. A scheduled run could read a release before a test
-    /// changes it, and act on it afterwards.
+    /// The tests run these polling jobs themselves. A scheduled run could read a release before a
+    /// test changes it, and act on it afterwards.
     @BeforeEach
     void cancel_the_scheduled_runs(
             @Autowired ScheduledAnnotationBeanPostProcessor schedules,
@@ -340,8 +340,7 @@ class TellingCustomersIT {
                 .containsOnly(1);
         assertThat(email(agreed, 1).body().at("/Content/Simple/Headers").toString())
                 .contains(
-                        "/api/marketing/unsubscribe?token=" + agreed,
-                        "List-Unsubscribe=One-Click");
+                        "/api/marketing/unsubscribe?token=" + agreed, "List-Unsubscribe=One-Click");
         assertThat(kindsTo(didNotAgree)).isEmpty();
         assertThat(kindsTo(outsider)).isEmpty();
         call(PUT, path, ADMIN, draftJson(), 409);

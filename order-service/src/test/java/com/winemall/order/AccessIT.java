@@ -45,7 +45,9 @@ class AccessIT {
 
         unconfirmed.post(ENTRY, "{}").assertProblem(403, "EMAIL_NOT_CONFIRMED");
         confirmed.post(ENTRY, "{}").assertProblem(404, "SALE_NOT_FOUND");
-        unconfirmed.post("/api/orders", order("BACKORDER")).assertProblem(403, "EMAIL_NOT_CONFIRMED");
+        unconfirmed
+                .post("/api/orders", order("BACKORDER"))
+                .assertProblem(403, "EMAIL_NOT_CONFIRMED");
         confirmed.post("/api/orders", order("BACKORDER")).expect(202);
         unconfirmed.post("/api/orders", order("CANCEL")).expect(202);
     }

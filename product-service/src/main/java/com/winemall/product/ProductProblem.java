@@ -23,10 +23,7 @@ public interface ProductProblem {
                     409,
                     "The supplier was asked for the product, or has delivered it");
     Problem SALE_NOT_PLANNED =
-            new Problem(
-                    "SALE_NOT_PLANNED",
-                    409,
-                    "No such sale is planned or open for this wine");
+            new Problem("SALE_NOT_PLANNED", 409, "No such sale is planned or open for this wine");
     Problem TOO_MANY_PHOTOS = new Problem("TOO_MANY_PHOTOS", 409, "The wine has too many photos");
     Problem IMPORT_RUNNING = new Problem("IMPORT_RUNNING", 409, "Another wine import is running");
     Problem PRICE_CHANGE_NOT_FOUND =

@@ -96,15 +96,7 @@ class AddedColumnsIT {
     private void allotAndReturn(ProductId wine) {
         var sale = new SaleId(UUID.randomUUID());
 
-        assertThat(
-                        reply(
-                                new AllotStock(
-                                        new CommandId(sale + "/allot"),
-                                        sale,
-                                        wine,
-                                        1,
-                                        null,
-                                        null)))
+        assertThat(reply(new AllotStock(new CommandId(sale + "/allot"), sale, wine, 1, null, null)))
                 .isInstanceOf(StockAllotted.class);
         assertThat(reply(new ReturnAllotment(new CommandId(sale + "/return"), sale, null, null)))
                 .isInstanceOf(AllotmentReturned.class);

@@ -180,8 +180,7 @@ class AllotmentIT {
     void the_rest_of_a_sale_goes_to_the_other_sale_once_and_not_to_backorders() {
         var wine = wines.add(10);
         var targetRelease = new SaleId(UUID.randomUUID());
-        handler.handle(
-                List.of(allot(sale, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
+        handler.handle(List.of(allot(sale, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
         handler.handle(
                 List.of(
                         reserveOrBackorder(
@@ -205,8 +204,7 @@ class AllotmentIT {
     void the_rest_goes_on_sale_if_the_other_sale_has_ended() {
         var wine = wines.add(10);
         var targetRelease = new SaleId(UUID.randomUUID());
-        handler.handle(
-                List.of(allot(sale, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
+        handler.handle(List.of(allot(sale, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
 
         handler.handle(
                 List.of(
@@ -356,7 +354,8 @@ class AllotmentIT {
         commands.send(
                 reserveOrBackorder(
                         waiting, null, TestClock.now().plus(Duration.ofDays(1)), units(wine, 2)));
-        replies.await(reply -> reply instanceof StockBackordered it && it.orderId().equals(waiting));
+        replies.await(
+                reply -> reply instanceof StockBackordered it && it.orderId().equals(waiting));
 
         commands.send(returnAllotment(sale));
 

@@ -100,11 +100,7 @@ class OfferedWinesIT {
         var first = allot(sale, wine, 6, null, 1);
         answerTo(first);
 
-        List.of(
-                        Asked.reduce(sale, 1, 2),
-                        first,
-                        Asked.reduce(sale, 1, 5),
-                        Asked.reduce(sale, 1, 2))
+        List.of(Asked.reduce(sale, 1, 2), first, Asked.reduce(sale, 1, 5), Asked.reduce(sale, 1, 2))
                 .forEach(this::answerTo);
 
         assertThat(wines.stock(wine)).isEqualTo(new Wines.Stock(wine, 1, 0, 0, 1, 0, 1, 0));

@@ -305,7 +305,8 @@ class ReplenishmentIT {
         var second = anOrder();
         for (var order : List.of(first, second)) {
             commands.send(reserveOrBackorder(order, wine, 2));
-            replies.await(reply -> reply instanceof StockBackordered it && it.orderId().equals(order));
+            replies.await(
+                    reply -> reply instanceof StockBackordered it && it.orderId().equals(order));
         }
         awaitStatus(wine, "ORDERED");
 

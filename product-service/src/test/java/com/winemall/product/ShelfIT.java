@@ -297,7 +297,8 @@ class ShelfIT {
         });
     }
 
-    /// Does the work of the polling job at once. The polling job may hold some of the rows meanwhile.
+    /// Does the work of the polling job at once. The polling job may hold some of the rows
+    /// meanwhile.
     private void writeSearchTexts() {
         await().until(() -> {
             transaction.executeWithoutResult(_ -> searchTexts.handleDue(searchTexts.batchMax()));

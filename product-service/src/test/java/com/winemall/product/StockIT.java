@@ -293,7 +293,8 @@ class StockIT {
         var third = anOrder();
         for (var order : List.of(first, second, third)) {
             commands.send(reserveOrBackorder(order, units(wine, 2)));
-            replies.await(reply -> reply instanceof StockBackordered it && it.orderId().equals(order));
+            replies.await(
+                    reply -> reply instanceof StockBackordered it && it.orderId().equals(order));
         }
         assertThat(stock(wine)).isEqualTo(new Stock(0, 0, 0, 3));
 

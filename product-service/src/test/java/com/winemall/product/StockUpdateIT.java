@@ -98,8 +98,7 @@ class StockUpdateIT {
                                 .uri("/api/products/{id}/movements", wine)
                                 .header("Authorization", "Bearer " + till)
                                 .exchange());
-        assertThat(ledger.findValuesAsString("kind"))
-                .containsExactly("POS", "POS", "INITIAL");
+        assertThat(ledger.findValuesAsString("kind")).containsExactly("POS", "POS", "INITIAL");
         assertThat(ledger.findValuesAsString("recordedBy")).hasSize(2);
     }
 

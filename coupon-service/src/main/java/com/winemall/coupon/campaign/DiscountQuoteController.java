@@ -1,7 +1,7 @@
 package com.winemall.coupon.campaign;
 
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.code.CodeAttemptLimiter;
 import com.winemall.starter.web.Caller;

@@ -23,9 +23,7 @@ class ClaimBatchController {
 
     @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/claims")
-    void claim(
-            @RequestBody EntryBatchHandler.Batch batch,
-            HttpServletResponse response)
+    void claim(@RequestBody EntryBatchHandler.Batch batch, HttpServletResponse response)
             throws IOException {
         batches.answer(batch, claims, response);
     }

@@ -153,8 +153,8 @@ class CouponIssuer implements PoolOwner {
         return coupons.titles(people.stream().map(poolId).collect(toSet()));
     }
 
-    /// Publishes the events after the rush, because they only lead to emails and to updates of other
-    /// pages. Consumers find the latest event by its version.
+    /// Publishes the events after the rush, because they only lead to emails and to updates of
+    /// other pages. Consumers find the latest event by its version.
     private void publish(Stream<? extends CouponEvent> events) {
         outbox.addAfterRush(events.map(CouponIssuer::outgoing).toList());
     }

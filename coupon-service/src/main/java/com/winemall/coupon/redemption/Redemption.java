@@ -1,9 +1,9 @@
 package com.winemall.coupon.redemption;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.coupon.code.NormalizedCode;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package com.winemall.coupon.redemption;
 
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;

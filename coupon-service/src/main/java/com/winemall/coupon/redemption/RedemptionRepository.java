@@ -6,9 +6,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;

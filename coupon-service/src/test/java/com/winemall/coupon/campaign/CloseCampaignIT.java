@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PromoCode;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.reply.CouponReply;
@@ -91,7 +91,8 @@ class CloseCampaignIT {
             var own = mall.api().as(customer).get("/api/coupons").body().path("content");
             if (!own.isEmpty()) {
                 var code = new PromoCode(own.path(0).path("code").asString());
-                assertThat(redeem(mall.anOrder(), customer, code)).isEqualTo(PromoCodeProblem.EXPIRED);
+                assertThat(redeem(mall.anOrder(), customer, code))
+                        .isEqualTo(PromoCodeProblem.EXPIRED);
             }
         }
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
@@ -20,9 +20,9 @@ import com.winemall.coupon.claim.ClaimOutcome.Claimed;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.firstcome.pool.Arrival;
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.reconciliation.PoolAuditor;
 import com.winemall.firstcome.reconciliation.PoolService;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.starter.IdGenerator;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
@@ -106,7 +106,8 @@ class ClaimIT {
                 .matches("([0-9A-HJKMNP-TV-Z]{4}-){3}[0-9A-HJKMNP-TV-Z]{4}");
         assertThat(first.body().has("position")).isFalse();
         assertThat(second.status()).isEqualTo(202);
-        assertThat(second.body().toString()).isEqualTo("{\"outcome\":\"WAITLISTED\",\"position\":1}");
+        assertThat(second.body().toString())
+                .isEqualTo("{\"outcome\":\"WAITLISTED\",\"position\":1}");
         assertThat(mall.look(campaign).path("remaining").asInt()).isZero();
         assertThat(mall.look(campaign).path("waiting").asInt()).isEqualTo(1);
     }

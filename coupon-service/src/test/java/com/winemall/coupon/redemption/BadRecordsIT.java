@@ -3,8 +3,8 @@ package com.winemall.coupon.redemption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PromoCode;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
@@ -70,7 +70,8 @@ class RedemptionBatchTest {
     void a_repeated_command_gets_the_stored_reply() {
         var redemption = new Redemption(ORDER, CODE, new State.Redeemed(777, NOW, null));
         var refusal =
-                new Redemption(OTHER_ORDER, CODE, new State.Refused(PromoCodeProblem.BELOW_MINIMUM));
+                new Redemption(
+                        OTHER_ORDER, CODE, new State.Refused(PromoCodeProblem.BELOW_MINIMUM));
         var batch =
                 new RedemptionBatch(
                         NOW.plusSeconds(3_600), List.of(), List.of(), List.of(redemption, refusal));
@@ -319,8 +320,7 @@ class RedemptionBatchTest {
 
         assertThat(batch.handle(check(ORDER, ANNA))).isInstanceOf(CouponChecked.class);
         batch.handle(
-                new CheckCoupon(
-                        new CommandId("check"), OTHER_ORDER, ANNA, new PromoCode("GUESS")));
+                new CheckCoupon(new CommandId("check"), OTHER_ORDER, ANNA, new PromoCode("GUESS")));
 
         assertThat(batch.handle(check(ORDER, ANNA)))
                 .isEqualTo(rejected(ORDER, "check", PromoCodeProblem.UNKNOWN));

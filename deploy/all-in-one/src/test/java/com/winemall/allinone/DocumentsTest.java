@@ -45,7 +45,8 @@ class DocumentsTest {
         var excuse = "((?:was|were|has|have) not (?:yet )?(?:been )?(?:run|tried)\\b.{0,40})";
 
         assertThat(sources("md"))
-                .filteredOn(it -> !it.startsWith(DECISIONS) && !it.endsWith("docs/concepts/promises.md"))
+                .filteredOn(it ->
+                        !it.startsWith(DECISIONS) && !it.endsWith("docs/concepts/promises.md"))
                 .flatMap(it -> find(excuse, read(it).replaceAll("\\[[^]]*]\\([^)]*\\)", "")))
                 .isEmpty();
     }
@@ -90,7 +91,8 @@ class DocumentsTest {
 
     @Test
     void the_paths_that_the_runbook_calls_are_described() {
-        var runbook = read(PROJECT.resolve("docs/operations/runbook.md")).replaceAll("<[a-z ]+>", "{id}");
+        var runbook =
+                read(PROJECT.resolve("docs/operations/runbook.md")).replaceAll("<[a-z ]+>", "{id}");
 
         var called = find("\\b(?:ask|post) '?(/api/[^`'?\\s]*)", runbook);
 
@@ -104,7 +106,10 @@ class DocumentsTest {
 
     @Test
     void the_answers_of_the_http_api_are_schemas_of_its_generated_description() {
-        var answers = find("`([A-Z][a-z]+[A-Z]\\w*)`", read(PROJECT.resolve("docs/reference/http-api.md")));
+        var answers =
+                find(
+                        "`([A-Z][a-z]+[A-Z]\\w*)`",
+                        read(PROJECT.resolve("docs/reference/http-api.md")));
 
         assertThat(answers)
                 .isNotEmpty()
@@ -179,7 +184,8 @@ class DocumentsTest {
 
     /// Leaves out the guide's last section, whose calls are those of the simulators.
     private static String guideAndDescriptions() {
-        var guide = read(PROJECT.resolve("docs/reference/http-api.md")).split("\n## Simulators", 2)[0];
+        var guide =
+                read(PROJECT.resolve("docs/reference/http-api.md")).split("\n## Simulators", 2)[0];
         return guide + openApi().get("paths");
     }
 

@@ -31,8 +31,8 @@ class ApiKeyTokenExchanger {
             new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.LIVE);
     private static final int KEYS_MAX = 10_000;
 
-    /// Refresh-ahead: a token is refreshed long before it expires, so its key survives a user-service
-    /// outage.
+    /// Refresh-ahead: a token is refreshed long before it expires, so its key survives a
+    /// user-service outage.
     private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
 
     private final Function<byte[], Mono<ServiceClient.Response>> userService;

@@ -76,7 +76,8 @@ public class AdmissionJob implements SmartLifecycle {
                 AdmissionRate.next(
                         rate, Math.max(load.congestion(), pageLoadCongestion()), elapsed);
         rate = next;
-        double excess = excessRefreshes + load.takeRefreshCount() - next * elapsed.toMillis() / 1000;
+        double excess =
+                excessRefreshes + load.takeRefreshCount() - next * elapsed.toMillis() / 1000;
         excessRefreshes = Math.clamp(excess, 0, AdmissionQueue.BURST);
         boolean isCrowded = queue.size() > 0 || excess > AdmissionQueue.BURST;
         coolDown = isCrowded ? COOL_DOWN : coolDown.minus(elapsed);

@@ -42,8 +42,8 @@ public class WaitingRoom {
 
     private static final int FLOOD_REFRESH_SECONDS = 5;
 
-    /// The skips by admitted [Ticket] or user id. The window is as long as a ticket's lifetime,
-    /// so that a replayed ticket counts as its pass, and does not return to the head of the queue.
+    /// The skips by admitted [Ticket] or user id. The window is as long as a ticket's lifetime, so
+    /// that a replayed ticket counts as its pass, and does not return to the head of the queue.
     private final Cache<Object, AtomicInteger> skips =
             Caffeine.newBuilder()
                     .maximumSize(100_000)

@@ -123,8 +123,7 @@ class DocumentRoute implements DirectRoute {
 
     private Mono<Void> send(NettyExchange exchange, PageAddress address, boolean isPrivate) {
         return authenticator
-                .userOf(
-                        PreloadRenderer.existFor(address.page()) ? AccessCookie.of(exchange) : null)
+                .userOf(PreloadRenderer.existFor(address.page()) ? AccessCookie.of(exchange) : null)
                 .flatMap(user -> documents.of(address, exchange.headers(), user.orElse(null)))
                 .map(document -> isPrivate ? document.asPrivate() : document)
                 .flatMap(document ->

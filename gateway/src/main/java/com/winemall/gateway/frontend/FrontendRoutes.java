@@ -58,7 +58,8 @@ class FrontendRoutes {
     }
 
     @Bean
-    RouterFunction<ServerResponse> pages(HtmlDocumentRenderer documents, FrontendSettings settings) {
+    RouterFunction<ServerResponse> pages(
+            HtmlDocumentRenderer documents, FrontendSettings settings) {
         var reading = methods(HttpMethod.GET, HttpMethod.HEAD);
         var routes = RouterFunctions.route();
         var bar = settings.localBar();

@@ -28,8 +28,8 @@ public record Client(@Nullable String customer, InetAddress address) {
                 : address.getHostAddress();
     }
 
-    /// The users at an address are one group, and its other visitors are another. A script
-    /// without a login then takes nothing from the users behind the same address.
+    /// The users at an address are one group, and its other visitors are another. A script without
+    /// a login then takes nothing from the users behind the same address.
     public String group() {
         return (customer == null ? "v:" : "m:") + network();
     }

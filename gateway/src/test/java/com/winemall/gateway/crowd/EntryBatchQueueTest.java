@@ -7,7 +7,6 @@ import com.winemall.gateway.crowd.EntryBatchClient.Outcomes;
 import com.winemall.gateway.crowd.EntryBatchQueue.Waiting;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collections;
@@ -33,7 +32,6 @@ class EntryBatchQueueTest {
 
     private static final EntryOutcome ADMITTED = response(201, "{}");
     private static final EntryOutcome SOLD_OUT = response(409, "{\"code\":\"SOLD_OUT\"}");
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
     private final EntryBatchQueue queue =

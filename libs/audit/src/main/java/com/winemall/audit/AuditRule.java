@@ -10,11 +10,11 @@ import static com.winemall.audit.RepairKind.SETTLE_ORDER;
 import static com.winemall.audit.SubjectKind.ANNOUNCEMENT;
 import static com.winemall.audit.SubjectKind.CAMPAIGN;
 import static com.winemall.audit.SubjectKind.EMAIL;
-import static com.winemall.audit.SubjectKind.USER;
 import static com.winemall.audit.SubjectKind.ORDER;
 import static com.winemall.audit.SubjectKind.REPLENISHMENT;
 import static com.winemall.audit.SubjectKind.SALE;
 import static com.winemall.audit.SubjectKind.SERVICE;
+import static com.winemall.audit.SubjectKind.USER;
 import static com.winemall.audit.SubjectKind.WINE;
 
 import com.winemall.contracts.LocalizedText;

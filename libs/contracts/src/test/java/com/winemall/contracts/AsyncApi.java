@@ -76,8 +76,7 @@ final class AsyncApi {
         messages.set("DeadLetter", deadLetter());
         components.putObject("messageTraits").set("cloudEvent", cloudEvent());
         var schemas = components.putObject("schemas");
-        Vocabulary.parts()
-                .forEach(part -> schemas.set(part.getSimpleName(), Schemas.ofPart(part)));
+        Vocabulary.parts().forEach(part -> schemas.set(part.getSimpleName(), Schemas.ofPart(part)));
         return document;
     }
 

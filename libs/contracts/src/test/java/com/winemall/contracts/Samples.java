@@ -10,13 +10,13 @@ import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
@@ -32,12 +32,12 @@ import com.winemall.contracts.order.PurchaseVat;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.AllocationEnding;
 import com.winemall.contracts.order.SaleNotice.AllocationOffered;
+import com.winemall.contracts.order.SaleNotice.AllocationRequestNotGranted;
 import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
 import com.winemall.contracts.order.SaleNotice.BallotEntryExcluded;
 import com.winemall.contracts.order.SaleNotice.BallotEntryReadmitted;
 import com.winemall.contracts.order.SaleNotice.BallotLost;
 import com.winemall.contracts.order.SaleNotice.BallotWinReduced;
-import com.winemall.contracts.order.SaleNotice.AllocationRequestNotGranted;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
@@ -46,8 +46,8 @@ import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
@@ -61,8 +61,8 @@ import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.contracts.product.RequestReplenishment;
-import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.AdjustHold;
+import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
@@ -80,10 +80,10 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.ShortageChanged;
+import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
-import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -92,13 +92,13 @@ import com.winemall.contracts.reply.StockReply.StockTaken;
 import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
-import com.winemall.contracts.user.MarketingDecision;
+import com.winemall.contracts.user.AccountState;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.contracts.user.LinkRequest.StaffInvited;
-import com.winemall.contracts.user.AccountState;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.UserEvent.CustomerBecameVip;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -549,7 +549,9 @@ final class Samples {
                         AT,
                         AT));
         add(Topics.ORDER_NOTICES, new AllocationWithdrawn(SALE, CUSTOMER, 61, "12월 배정", AT, null));
-        add(Topics.ORDER_NOTICES, new AllocationRequestNotGranted(SALE, CUSTOMER, 61, "12월 배정", AT, null));
+        add(
+                Topics.ORDER_NOTICES,
+                new AllocationRequestNotGranted(SALE, CUSTOMER, 61, "12월 배정", AT, null));
 
         add(
                 Topics.ORDER_OUTCOMES,
@@ -655,8 +657,7 @@ final class Samples {
                 new SaleNotice.BallotEntryWithdrawn(SALE, CUSTOMER, 8, "12월 배정", AT));
         add(
                 Topics.ORDER_NOTICES,
-                new SaleNotice.BallotListed(
-                        SALE, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
+                new SaleNotice.BallotListed(SALE, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
         add(Topics.ORDER_REPLIES, new WinnerTold(new CommandId(ORDER + "/told"), ORDER, AT));
         add(
                 Topics.ORDER_NOTICES,
@@ -682,7 +683,10 @@ final class Samples {
         add(Topics.ORDER_REPLIES, new AllotmentReduced(ALLOTMENT, SALE, 14));
         add(Topics.ORDER_REPLIES, new AllotmentRejected(ALLOTMENT, SALE, 500, 120));
         add(Topics.ORDER_REPLIES, new AllotmentReturned(ALLOTMENT, SALE, 38));
-        add(Topics.ORDER_REPLIES, "target-release", new AllotmentReturned(ALLOTMENT, SALE, 38, 138));
+        add(
+                Topics.ORDER_REPLIES,
+                "target-release",
+                new AllotmentReturned(ALLOTMENT, SALE, 38, 138));
         add(Topics.ORDER_REPLIES, new HoldExtended(EXTENSION, ORDER, LATER));
         add(Topics.ORDER_REPLIES, new HoldNotExtended(EXTENSION, ORDER));
     }
@@ -742,9 +746,7 @@ final class Samples {
                         ORDER,
                         List.of(new OrderLine(MARGAUX, 2, null, item))));
         add(Topics.PRODUCT_COMMANDS, new EarmarkStock(EARMARK, SALE, 1, MARGAUX, 500, null));
-        add(
-                Topics.PRODUCT_COMMANDS,
-                new AllotStock(ALLOTMENT, SALE, MARGAUX, 500, 390_000L, null));
+        add(Topics.PRODUCT_COMMANDS, new AllotStock(ALLOTMENT, SALE, MARGAUX, 500, 390_000L, null));
         add(
                 Topics.PRODUCT_COMMANDS,
                 "bare",

@@ -40,15 +40,15 @@ import com.winemall.firstcome.postgres.JdbcPoolRepository;
 import com.winemall.firstcome.postgres.LotteryRepository;
 import com.winemall.firstcome.receipt.AdmissionLog;
 import com.winemall.firstcome.receipt.AdmissionReceiptSigner;
-import com.winemall.firstcome.redis.PoolScriptClient;
-import com.winemall.firstcome.redis.RedisPool;
-import com.winemall.firstcome.redis.WatermarkTracker;
-import com.winemall.firstcome.redis.WatermarkTracker.Watermark;
 import com.winemall.firstcome.reconciliation.ConsistencyMonitor;
 import com.winemall.firstcome.reconciliation.PoolAuditor;
 import com.winemall.firstcome.reconciliation.PoolReconciler;
 import com.winemall.firstcome.reconciliation.PoolReconciliationJob;
 import com.winemall.firstcome.reconciliation.PoolService;
+import com.winemall.firstcome.redis.PoolScriptClient;
+import com.winemall.firstcome.redis.RedisPool;
+import com.winemall.firstcome.redis.WatermarkTracker;
+import com.winemall.firstcome.redis.WatermarkTracker.Watermark;
 import com.winemall.starter.jobs.HousekeepingJob;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestClock;
@@ -616,7 +616,8 @@ class AdmissionServiceIT {
         var firsts = admissions(enter(pool, people(2)));
         var greedy = UUID.randomUUID();
         var modest = UUID.randomUUID();
-        assertThat(decide(service, pool, arrival(greedy, null, 2))).isEqualTo(waitlistedAt(1, false));
+        assertThat(decide(service, pool, arrival(greedy, null, 2)))
+                .isEqualTo(waitlistedAt(1, false));
         assertThat(decide(service, pool, arrival(modest))).isEqualTo(waitlistedAt(2, false));
 
         sell(firsts.get(0));
@@ -804,7 +805,8 @@ class AdmissionServiceIT {
             assertThat(told.admission().arrivedAt()).isEqualTo(opening);
             assertThat(told.admission().fromWaitlist()).isFalse();
         }
-        assertThat(decide(service, pool, arrival(inOrder.get(5)))).isEqualTo(waitlistedAt(1, false));
+        assertThat(decide(service, pool, arrival(inOrder.get(5))))
+                .isEqualTo(waitlistedAt(1, false));
         assertThat(decide(service, pool, arrival(inOrder.getFirst())))
                 .isInstanceOf(AdmissionResult.AlreadyIn.class);
         awaitWares(pool, 5);
@@ -1016,8 +1018,7 @@ class AdmissionServiceIT {
         var last = (AdmissionResult.Queued) told.getLast();
         assertThat(last.position()).isBetween(1L, 50L);
         assertThat(last.retryAfter()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(6));
-        var reload =
-                (AdmissionResult.Queued) decide(service, pool, arrival(crowd.getLast()));
+        var reload = (AdmissionResult.Queued) decide(service, pool, arrival(crowd.getLast()));
         assertThat(reload.ticket()).isEqualTo(last.ticket());
         assertThat(reload.position()).isLessThanOrEqualTo(last.position());
         assertThat(decide(service, pool, returning(crowd.getLast(), "forged")))
@@ -1404,7 +1405,8 @@ class AdmissionServiceIT {
     }
 
     private void sell(Admission admission) {
-        transaction.executeWithoutResult(_ -> admissions.sell(List.of(admission.reference()), "paid"));
+        transaction.executeWithoutResult(
+                _ -> admissions.sell(List.of(admission.reference()), "paid"));
     }
 
     private void forget(UUID pool) {

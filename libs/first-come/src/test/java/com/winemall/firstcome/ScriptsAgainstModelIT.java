@@ -308,7 +308,12 @@ class ScriptsAgainstModelIT {
                     reply.entries(1),
                     model.items
                             .get(admission.item())
-                            .end(admission.person(), admission.ticket(), admission.quantity(), back, what));
+                            .end(
+                                    admission.person(),
+                                    admission.ticket(),
+                                    admission.quantity(),
+                                    back,
+                                    what));
         }
 
         private void leave() {

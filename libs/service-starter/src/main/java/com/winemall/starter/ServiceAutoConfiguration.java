@@ -30,8 +30,8 @@ public class ServiceAutoConfiguration {
         return new TimeOrderedEpochFactory(clock)::create;
     }
 
-    /// With virtual threads Spring Boot runs all scheduled tasks on one scheduler thread: one that waits for
-    /// Kafka would delay all others.
+    /// With virtual threads Spring Boot runs all scheduled tasks on one scheduler thread: one that
+    /// waits for Kafka would delay all others.
     @Bean
     @ConditionalOnMissingBean
     TaskScheduler taskScheduler(ThreadPoolTaskSchedulerBuilder builder) {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.embedded.TcpProxy;
 import com.winemall.starter.Http.Answer;

@@ -5,8 +5,8 @@ import java.time.Duration;
 /// The payment window settings.
 ///
 /// @param paymentWindow the time allowed to pay for an accepted order, as an ISO 8601 duration
-/// @param unattendedPaymentWindow the time allowed to pay when the customer may be away, as an ISO 8601
-///   duration. Applies to backorders, waitlist orders, granted allocation requests and orders
+/// @param unattendedPaymentWindow the time allowed to pay when the customer may be away, as an ISO
+///   8601 duration. Applies to backorders, waitlist orders, granted allocation requests and orders
 ///   placed by staff
 public record TimesToPay(
         @Setting(

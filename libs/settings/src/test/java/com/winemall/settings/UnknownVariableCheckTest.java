@@ -26,7 +26,8 @@ class UnknownVariableCheckTest {
                 new StandardEnvironment() {
                     @Override
                     public Map<String, Object> getSystemEnvironment() {
-                        return Map.of("WINEMALL_SHOP_ZONNE", "UTC", "WINEMALL_EMAIL_FORM", "secret");
+                        return Map.of(
+                                "WINEMALL_SHOP_ZONNE", "UTC", "WINEMALL_EMAIL_FORM", "secret");
                     }
                 });
 

@@ -5,21 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A JWT denylist entry that identifies a user's revoked access tokens. user-service lists these
-/// at `/revocations` until the tokens have expired.
+/// A JWT denylist entry that identifies a user's revoked access tokens. user-service lists these at
+/// `/revocations` until the tokens have expired.
 ///
 /// A revocation is bounded in size, however often its user logs out. Once it has [#LOGINS_MAX]
 /// sessions, it also includes all tokens that were issued before the earliest of them ended. Active
 /// sessions then need a token refresh.
 ///
 /// @param customerId the subject of the tokens
-/// @param firstVersion the lowest valid user version; tokens for earlier versions are revoked,
-///   for example after a password change, role removal or account deletion
+/// @param firstVersion the lowest valid user version; tokens for earlier versions are revoked, for
+///   example after a password change, role removal or account deletion
 /// @param logins the most recently ended sessions, latest first
 public record Revocation(String customerId, long firstVersion, List<EndedLogin> logins) {
 
-    /// The claim of an access token that has the user's version. A token without it has version
-    /// 0.
+    /// The claim of an access token that has the user's version. A token without it has version 0.
     public static final String VERSION_CLAIM = "ver";
 
     /// The session ID claim.

@@ -5,13 +5,13 @@ import com.winemall.notification.announcement.AnnouncedSaleRepository.Listed;
 import com.winemall.notification.announcement.AnnouncedSaleRepository.Told;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.NoticeEmail;
-import com.winemall.notification.lookup.LookupClient;
-import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailLockRepository;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.UnsentEmailRepository;
+import com.winemall.notification.lookup.LookupClient;
+import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.settings.Messages;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.ProblemException;
@@ -28,8 +28,8 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Tells the customers who got the announcement of a sale when its times change, or when it ends
 /// before it has opened. A correction is an announcement itself, so it needs the customer's consent
-/// and waits for ordinary emails. All instances run this polling job, and repeating a run writes no second
-/// email.
+/// and waits for ordinary emails. All instances run this polling job, and repeating a run writes no
+/// second email.
 @Component
 public class AnnouncementCorrectionJob {
 

@@ -28,9 +28,13 @@ import org.jspecify.annotations.Nullable;
 /// @param productIds the IDs of the catalogue products to announce
 /// @param groupId the ID of the recipient customer group; absent for all customers
 record AnnouncementDraft(
-        @NotNull @Schema(implementation = AnnouncementSubject.class) @JsonInclude(content = NON_NULL)
+        @NotNull
+                @Schema(implementation = AnnouncementSubject.class)
+                @JsonInclude(content = NON_NULL)
                 SortedMap<String, @Nullable String> subject,
-        @NotNull @Schema(implementation = AnnouncementMessage.class) @JsonInclude(content = NON_NULL)
+        @NotNull
+                @Schema(implementation = AnnouncementMessage.class)
+                @JsonInclude(content = NON_NULL)
                 SortedMap<String, @Nullable String> message,
         @Nullable UUID saleId,
         @Nullable @Size(max = AnnouncementDraft.WINES_MAX) List<@NotNull UUID> productIds,

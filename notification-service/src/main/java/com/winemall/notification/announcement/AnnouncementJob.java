@@ -184,8 +184,8 @@ class AnnouncementJob extends LeasedJob<AnnouncementId> {
                 clock.instant().plus(allWritten ? WATCH_INTERVAL : Duration.ZERO));
     }
 
-    /// An email that is with the provider cannot be withdrawn. If the provider postpones it, the next
-    /// step withdraws it.
+    /// An email that is with the provider cannot be withdrawn. If the provider postpones it, the
+    /// next step withdraws it.
     private void withdraw(Announcement announcement) {
         var now = clock.instant();
         var cause = announcement.id().cause();

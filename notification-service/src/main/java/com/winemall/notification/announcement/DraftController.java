@@ -154,7 +154,8 @@ class DraftController {
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 ANNOUNCEMENT_NOT_DRAFT", "409 NOTHING_TO_ANNOUNCE"})
     @PutMapping("/{id}")
-    AnnouncementView replace(@PathVariable UUID id, Caller caller, @Valid @RequestBody AnnouncementDraft body) {
+    AnnouncementView replace(
+            @PathVariable UUID id, Caller caller, @Valid @RequestBody AnnouncementDraft body) {
         requireValid(body);
         return transaction.execute(_ -> {
             var locked = lockDraft(id);

@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Estimates when the last email of an announcement is sent, from the shop's rate and the emails that
-/// go first. Emails about orders that are placed in the meantime add to that time.
+/// Estimates when the last email of an announcement is sent, from the shop's rate and the emails
+/// that go first. Emails about orders that are placed in the meantime add to that time.
 @Component
 class SendTimeEstimator {
 
@@ -33,7 +33,8 @@ class SendTimeEstimator {
         this.clock = clock;
     }
 
-    AnnouncementEstimate of(Announcement announcement, NoticeEmail.Announcement content, Instant sendAt) {
+    AnnouncementEstimate of(
+            Announcement announcement, NoticeEmail.Announcement content, Instant sendAt) {
         var size = audience.size(announcement.draft().groupId());
         var duration = settings.timeToSend(size.recipients());
         var lastAt = later(sendAt, endOfEarlierEmails(announcement.id(), sendAt)).plus(duration);

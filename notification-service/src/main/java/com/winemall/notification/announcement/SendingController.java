@@ -101,7 +101,8 @@ class SendingController {
         "409 SELLER_INCOMPLETE"
     })
     @PutMapping("/sending")
-    AnnouncementView send(@PathVariable UUID id, Caller caller, @Valid @RequestBody AnnouncementSending body) {
+    AnnouncementView send(
+            @PathVariable UUID id, Caller caller, @Valid @RequestBody AnnouncementSending body) {
         var at = beginning(body.sendAt());
         var seen = found(id);
         if (!seen.hasBegun()) {

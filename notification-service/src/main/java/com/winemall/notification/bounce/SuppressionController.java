@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets administrators list and lift the suppressions of addresses. `EmailClaimRepository` reads the
-/// same table to decide whether an email may be sent.
+/// Lets administrators list and lift the suppressions of addresses. `EmailClaimRepository` reads
+/// the same table to decide whether an email may be sent.
 @RestController
 @RequestMapping("/api/notifications/suppressions")
 class SuppressionController {
@@ -70,7 +70,8 @@ class SuppressionController {
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"404 NOT_FOUND", "409 ALREADY_LIFTED"})
     @PostMapping("/{id}/lift")
-    Suppression lift(@PathVariable UUID id, Caller caller, @Valid @RequestBody SuppressionLift body) {
+    Suppression lift(
+            @PathVariable UUID id, Caller caller, @Valid @RequestBody SuppressionLift body) {
         boolean lifted = suppressions.lift(id, caller.nameAndId(), body.reason());
         var suppression =
                 suppressions

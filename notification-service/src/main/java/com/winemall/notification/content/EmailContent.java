@@ -4,9 +4,9 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.TransferAccount;
 import org.jspecify.annotations.Nullable;
 
-/// The variables of an email's template, by name. They are stored as JSON until the email is sent, so
-/// stored rows must stay readable when a component is renamed or added. Names of customers are not
-/// part of the content. Mark what must be erased with the account as [Personal].
+/// The variables of an email's template, by name. They are stored as JSON until the email is sent,
+/// so stored rows must stay readable when a component is renamed or added. Names of customers are
+/// not part of the content. Mark what must be erased with the account as [Personal].
 public interface EmailContent {
 
     default EmailKind kind() {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface NoticeEmail extends EmailContent {
 
     /// @param available the number of units for sale when the product came back into stock
-    record Restock(ProductId productId, LocalizedText title, int available) implements NoticeEmail {}
+    record Restock(ProductId productId, LocalizedText title, int available)
+            implements NoticeEmail {}
 
     /// A release is about to open to the customer.
     ///

@@ -1,8 +1,8 @@
 package com.winemall.notification.content;
 
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.Units;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// Emails to a customer who has a backorder, or is on a waitlist or the list of an allocation.
 public sealed interface OfferEmail extends EmailContent {
 
-    /// About a sale or a waitlist. Its email names the wine, if there is one and its title is known.
+    /// About a sale or a waitlist. Its email names the wine, if there is one and its title is
+    /// known.
     sealed interface AboutOffer extends OfferEmail {
 
         /// The name of the sale, of the coupon campaign, or of the wine.
@@ -169,5 +170,6 @@ public sealed interface OfferEmail extends EmailContent {
 
     record BallotEntryReadmitted(String name, String path) implements OfferEmail {}
 
-    record AllocationRequestNotGranted(String name, @Nullable LocalizedText wine) implements AboutOffer {}
+    record AllocationRequestNotGranted(String name, @Nullable LocalizedText wine)
+            implements AboutOffer {}
 }

@@ -1,11 +1,11 @@
 package com.winemall.notification.content;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.TransferAccount;

@@ -67,7 +67,9 @@ class ContractFileClient implements AttachmentClient {
             return List.of();
         }
         var contract =
-                JsonMapper.shared().readValue(email.content(), OrderEmail.OrderPaid.class).contract();
+                JsonMapper.shared()
+                        .readValue(email.content(), OrderEmail.OrderPaid.class)
+                        .contract();
         if (contract.replaces() != null) {
             return List.of();
         }

@@ -1,8 +1,8 @@
 package com.winemall.notification.customer;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.AccountState;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;

@@ -6,8 +6,8 @@ import com.winemall.contracts.Language;
 /// The recipient as known when the email is written.
 public sealed interface Addressee {
 
-    /// Address, name and language are read when the email is sent: they may change, and may not have
-    /// arrived from user-service yet.
+    /// Address, name and language are read when the email is sent: they may change, and may not
+    /// have arrived from user-service yet.
     record Customer(CustomerId id) implements Addressee {}
 
     record Staff(String address) implements Addressee {}

@@ -32,7 +32,9 @@ class EmailGauges {
         gauges.count(
                 "winemall.email.without.address",
                 "emails that wait for their customer's address",
-                () -> queries.count(EmailQueryRepository.Filter.of(EmailStatus.WAITING_FOR_ADDRESS)));
+                () ->
+                        queries.count(
+                                EmailQueryRepository.Filter.of(EmailStatus.WAITING_FOR_ADDRESS)));
         gauges.count(
                 "winemall.email.in.doubt",
                 "emails that may or may not have been sent",

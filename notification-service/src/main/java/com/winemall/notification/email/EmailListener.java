@@ -7,8 +7,8 @@ import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.Received;
 import java.util.List;
 
-/// A listener that writes emails. The row of an email is what keeps it from being written twice, so a
-/// message is skipped if it is so old that its email may have been deleted.
+/// A listener that writes emails. The row of an email is what keeps it from being written twice, so
+/// a message is skipped if it is so old that its email may have been deleted.
 public abstract class EmailListener<M extends Message> extends BatchListener<M> {
 
     private final EmailRetention retention;
@@ -20,6 +20,7 @@ public abstract class EmailListener<M extends Message> extends BatchListener<M> 
 
     @Override
     public List<Outgoing> onPoll(List<Received<M>> poll) {
-        return super.onPoll(poll.stream().filter(it -> retention.keepsEmailsOf(it.time())).toList());
+        return super.onPoll(
+                poll.stream().filter(it -> retention.keepsEmailsOf(it.time())).toList());
     }
 }

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import com.winemall.notification.content.EmailKind;
 import java.util.stream.Stream;
 
-/// The order in which due emails are sent. An email gets the last priority that applies to it when it
-/// is written.
+/// The order in which due emails are sent. An email gets the last priority that applies to it when
+/// it is written.
 public enum EmailPriority {
     ORDINARY(0),
     RELEASE_REMINDER(1),
@@ -20,7 +20,8 @@ public enum EmailPriority {
 
     public static final int SHARE_PER_HOUR = 30;
 
-    /// Queries list the ranks, so that the index scan skips the emails of each that are not due yet.
+    /// Queries list the ranks, so that the index scan skips the emails of each that are not due
+    /// yet.
     public static final String RANKS =
             Stream.of(values()).map(it -> Integer.toString(it.rank)).collect(joining(", "));
 

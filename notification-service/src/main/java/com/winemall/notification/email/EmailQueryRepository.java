@@ -83,8 +83,8 @@ public class EmailQueryRepository {
                 .optional();
     }
 
-    /// Returns the stored content of an email. Returns empty if there is no such email, or if only a
-    /// newer version of this service knows its kind.
+    /// Returns the stored content of an email. Returns empty if there is no such email, or if only
+    /// a newer version of this service knows its kind.
     public Optional<StoredContent> content(EmailId id) {
         return jdbc.sql(
                         """
@@ -251,7 +251,8 @@ public class EmailQueryRepository {
         if (filter.status() != null) {
             var status = "status = '" + filter.status() + "'";
             boolean isQueued =
-                    filter.status() == EmailStatus.PENDING || filter.status() == EmailStatus.SENDING;
+                    filter.status() == EmailStatus.PENDING
+                            || filter.status() == EmailStatus.SENDING;
             conditions.add(isQueued ? subquery(status) : status);
         }
         if (filter.recipient() != null) {

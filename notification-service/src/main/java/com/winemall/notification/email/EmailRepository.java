@@ -19,8 +19,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Stores emails as rows of the table `email`. [UnsentEmailRepository] and [EmailRecipientRepository]
-/// change them while they wait, and `EmailClaimRepository` takes over when an email is sent.
+/// Stores emails as rows of the table `email`. [UnsentEmailRepository] and
+/// [EmailRecipientRepository] change them while they wait, and `EmailClaimRepository` takes over
+/// when an email is sent.
 @Repository
 public class EmailRepository {
 
@@ -151,7 +152,8 @@ public class EmailRepository {
 
     private static @Nullable String[] ofSchedule(
             Collection<Email> emails, Function<Email.Schedule, @Nullable Instant> column) {
-        return texts(emails, email -> email.schedule() == null ? null : column.apply(email.schedule()));
+        return texts(
+                emails, email -> email.schedule() == null ? null : column.apply(email.schedule()));
     }
 
     private static @Nullable CustomerId customer(Addressee addressee) {

@@ -6,7 +6,8 @@ import java.time.Clock;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Sends emails again at the request of staff, and keeps these requests in the table `email_resend`.
+/// Sends emails again at the request of staff, and keeps these requests in the table
+/// `email_resend`.
 @Repository
 public class EmailResendRepository {
 

@@ -18,13 +18,15 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Deletes old emails and the addresses of former customers. Emails about orders are kept longer than
-/// others, because they are part of a contract.
+/// Deletes old emails and the addresses of former customers. Emails about orders are kept longer
+/// than others, because they are part of a contract.
 @Component
 public class EmailRetention implements RetentionPolicyProvider {
 
     private static final List<EmailKind> WITH_PERSONAL_FIELDS =
-            Arrays.stream(EmailKind.values()).filter(it -> !PersonalField.of(it).isEmpty()).toList();
+            Arrays.stream(EmailKind.values())
+                    .filter(it -> !PersonalField.of(it).isEmpty())
+                    .toList();
 
     /// The SQL expression for the `facts` of an email to a former customer: each [PersonalField] of
     /// its `kind` is erased.

@@ -54,7 +54,9 @@ public record EmailSettings(
     /// @throws InvalidSettingException if the sender is not set
     public String requireFrom() {
         return InvalidSettingException.require(
-                "winemall.email.from", from, "Set it to an address that your email provider accepts");
+                "winemall.email.from",
+                from,
+                "Set it to an address that your email provider accepts");
     }
 
     /// @param secret the key for unsubscribe links in back-in-stock emails, shared by all

@@ -145,8 +145,8 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
                 .update();
     }
 
-    /// Moves the payment deadline in the emails about these orders. Emails that are sent from now on
-    /// state the new deadline, and an unsent reminder is postponed by the same amount.
+    /// Moves the payment deadline in the emails about these orders. Emails that are sent from now
+    /// on state the new deadline, and an unsent reminder is postponed by the same amount.
     public void extendPayments(List<PaymentExtended> extensions) {
         var deadlines = extensions.stream().map(it -> Map.entry(it.orderId(), it.paymentDueAt()));
         extend(

@@ -1,7 +1,7 @@
 package com.winemall.notification.email;
 
-/// The SQL that tells which emails a later one has made untrue. Such an email is withdrawn if it still
-/// waits, and staff cannot send it again.
+/// The SQL that tells which emails a later one has made untrue. Such an email is withdrawn if it
+/// still waits, and staff cannot send it again.
 public final class OutdatedEmails {
 
     /// The kinds that tell a customer whether and where to collect an order.
@@ -16,8 +16,8 @@ public final class OutdatedEmails {
             "'ORDER_PAID', 'ORDER_CANCELED', 'ORDER_TIMED_OUT', 'OUT_OF_STOCK'";
 
     /// The kinds about orders that are checked before they are sent, as an SQL list.
-    /// `PAYMENT_REQUEST` is checked too, unless it announces a ballot win. [OrderReminderRepository]
-    /// withdraws the other payment requests.
+    /// `PAYMENT_REQUEST` is checked too, unless it announces a ballot win.
+    /// [OrderReminderRepository] withdraws the other payment requests.
     public static final String CHECKED_KINDS = BEFORE_PICKUP + ", " + HOW_TO_PAY;
 
     /// The kinds that wait while an email that they outdate is being sent, as an SQL list.
@@ -39,8 +39,8 @@ public final class OutdatedEmails {
                     .formatted(HOW_TO_PAY);
 
     /// The SQL condition that the email `later` makes the email `earlier` obsolete. The end of a
-    /// waitlist outdates the email about a position on it, a sale cancellation outdates the emails about
-    /// that sale, and a hand-over outdates the emails about how to collect that order.
+    /// waitlist outdates the email about a position on it, a sale cancellation outdates the emails
+    /// about that sale, and a hand-over outdates the emails about how to collect that order.
     ///
     /// The causes of these emails begin with the id of the sale, campaign or order. A customer whom
     /// the waitlist of a release has passed over can join it again, so that end outdates only the

@@ -31,8 +31,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The test of emails in the checklist that opens the shop. A test email is stored, sent and retried
-/// like any other email, so it tests what customers will depend on.
+/// The test of emails in the checklist that opens the shop. A test email is stored, sent and
+/// retried like any other email, so it tests what customers will depend on.
 @Tag(name = "Opening")
 @RestController
 @RequestMapping("/api/opening/email")
@@ -45,7 +45,8 @@ class TestEmailController {
     private final EmailQueryRepository queries;
     private final Providers.Email provider;
 
-    TestEmailController(EmailRepository emails, EmailQueryRepository queries, Environment environment) {
+    TestEmailController(
+            EmailRepository emails, EmailQueryRepository queries, Environment environment) {
         this.emails = emails;
         this.queries = queries;
         this.provider = Providers.of(environment).email();
@@ -75,7 +76,8 @@ class TestEmailController {
     EmailTest sendEmail(Caller caller, @Valid @RequestBody NewTestEmail body) {
         var id = emails.newId();
         var to = new Addressee.Address(body.address(), RequestedLanguage.of(body.language()));
-        emails.write(List.of(new Email(id, CAUSE + "/" + id, null, to, new StaffEmail.TestEmail())));
+        emails.write(
+                List.of(new Email(id, CAUSE + "/" + id, null, to, new StaffEmail.TestEmail())));
         log.atInfo()
                 .addKeyValue("callerId", caller.id())
                 .addKeyValue("emailId", id)

@@ -10,8 +10,9 @@ final class OrderEmailCauses {
 
     private OrderEmailCauses() {}
 
-    /// Returns the cause of the event's email, which is normally the order's id. For events that can
-    /// happen to an order more than once, the version is appended, so that each gets its own email.
+    /// Returns the cause of the event's email, which is normally the order's id. For events that
+    /// can happen to an order more than once, the version is appended, so that each gets its own
+    /// email.
     static String causeOf(OrderEvent event) {
         return event instanceof OrderEvent.OrderShipped
                         || event instanceof OrderEvent.AddressChanged

@@ -184,7 +184,8 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
                 .collect(Collectors.toSet());
     }
 
-    private Email email(OrderOutcome outcome, EmailContent content, Email.@Nullable Schedule schedule) {
+    private Email email(
+            OrderOutcome outcome, EmailContent content, Email.@Nullable Schedule schedule) {
         return new Email(
                 emails.newId(),
                 outcome.orderId().toString(),

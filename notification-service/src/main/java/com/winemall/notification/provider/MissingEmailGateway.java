@@ -15,7 +15,8 @@ class MissingEmailGateway implements EmailGateway {
     private static final Logger log = LoggerFactory.getLogger(MissingEmailGateway.class);
 
     MissingEmailGateway() {
-        log.warn("no email provider is configured, so no email is sent; see docs/reference/settings.md");
+        log.warn(
+                "no email provider is configured, so no email is sent; see docs/reference/settings.md");
     }
 
     @Override

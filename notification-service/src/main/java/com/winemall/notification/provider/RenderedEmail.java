@@ -39,9 +39,9 @@ public record RenderedEmail(
         return new RenderedEmail(id, kind, to, subject, text, html, unsubscribe, textForStaff, all);
     }
 
-    /// Returns the headers that every provider has to add. The email's id is the same in both copies
-    /// of an email that an operator sent again. The two headers of RFC 8058 let an email program
-    /// unsubscribe with one request.
+    /// Returns the headers that every provider has to add. The email's id is the same in both
+    /// copies of an email that an operator sent again. The two headers of RFC 8058 let an email
+    /// program unsubscribe with one request.
     public Map<String, String> headers() {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("X-WineMall-Email-Id", id.toString());

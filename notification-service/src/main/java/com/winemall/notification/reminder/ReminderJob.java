@@ -4,14 +4,14 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.NoticeEmail.ShownWine;
 import com.winemall.notification.content.OfferEmail;
-import com.winemall.notification.lookup.LookupClient;
-import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailLockRepository;
 import com.winemall.notification.email.EmailRepository;
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.email.UnsentEmailRepository;
+import com.winemall.notification.lookup.LookupClient;
+import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.reminder.ReminderPlan.Wanted;
 import com.winemall.notification.reminder.ReminderPlan.Written;
 import com.winemall.notification.reminder.ReminderRepository.Watched;
@@ -102,7 +102,8 @@ public class ReminderJob {
 
     private void write(ReminderPlan plan, List<ShownWine> wines, List<Wanted> due) {
         var written =
-                emails.write(due.stream().map(it -> plan.email(emails.newId(), it, wines)).toList());
+                emails.write(
+                        due.stream().map(it -> plan.email(emails.newId(), it, wines)).toList());
         if (!written.isEmpty()) {
             log.atInfo()
                     .addKeyValue("saleId", plan.release().id())

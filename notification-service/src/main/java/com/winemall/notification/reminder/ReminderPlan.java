@@ -4,10 +4,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeEmail;
-import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.email.Addressee;
 import com.winemall.notification.email.Email;
 import com.winemall.notification.email.EmailId;
+import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.tokens.Grade;
 import java.time.Duration;
@@ -55,8 +55,8 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
         return customers.stream().flatMap(it -> next(it, last.get(it.id())).stream()).toList();
     }
 
-    /// A cause has the times that its email names. It also has the id of the email before it, so that
-    /// a return to an earlier time is told, too.
+    /// A cause has the times that its email names. It also has the id of the email before it, so
+    /// that a return to an earlier time is told, too.
     private Optional<Wanted> next(Interested customer, @Nullable Written last) {
         var opening = openingFor(customer);
         var times =

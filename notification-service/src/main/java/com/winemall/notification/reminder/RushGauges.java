@@ -3,8 +3,8 @@ package com.winemall.notification.reminder;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.lookup.LookupClient;
 import com.winemall.notification.email.EmailSettings;
+import com.winemall.notification.lookup.LookupClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.database.jdbc.RecordMapper;

@@ -64,8 +64,8 @@ public class RestockNoticeService {
         this.locks = locks;
     }
 
-    /// Writes an email to each subscriber of these products. Of several restocks of one product only
-    /// the newest counts.
+    /// Writes an email to each subscriber of these products. Of several restocks of one product
+    /// only the newest counts.
     void announce(Collection<StockReplenished> restocks) {
         if (restocks.isEmpty()) {
             return;
@@ -183,8 +183,8 @@ public class RestockNoticeService {
 
     /// @param subscribeOutOfStock whether customers whose order was out of stock get a notice
     ///   without asking for it; in Korea that is advertising, which needs their consent
-    /// @param emailsMax the most emails that one notice sends; it ends earlier if the customer orders
-    ///   the wine
+    /// @param emailsMax the most emails that one notice sends; it ends earlier if the customer
+    ///   orders the wine
     @Validated
     @ConfigurationProperties("winemall.restock")
     record RestockSettings(

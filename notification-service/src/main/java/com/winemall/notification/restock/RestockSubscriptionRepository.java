@@ -163,10 +163,10 @@ public class RestockSubscriptionRepository {
                 .list();
     }
 
-    /// Returns the next page of a product's subscribers and counts an email for each. A subscription
-    /// that reaches its last email is deleted. Customers whose order was placed after the restock
-    /// are left out, because they know that the wine is gone again. So are those who refuse
-    /// marketing, unless they have asked for the notice.
+    /// Returns the next page of a product's subscribers and counts an email for each. A
+    /// subscription that reaches its last email is deleted. Customers whose order was placed after
+    /// the restock are left out, because they know that the wine is gone again. So are those who
+    /// refuse marketing, unless they have asked for the notice.
     ///
     /// @param after the last customer of the call before; null for the first call
     /// @return the customers to tell, by id; fewer than `max` if there are no more

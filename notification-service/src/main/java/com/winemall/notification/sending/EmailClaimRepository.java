@@ -42,8 +42,8 @@ import org.springframework.stereotype.Repository;
 @Repository
 class EmailClaimRepository implements RetentionPolicyProvider {
 
-    /// Claims are made every 250 ms (see [EmailDeliveryJob]). Slots are assigned far enough ahead to
-    /// last until the next claim.
+    /// Claims are made every 250 ms (see [EmailDeliveryJob]). Slots are assigned far enough ahead
+    /// to last until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
 
     /// The SQL expression for the `facts` of an email to an unconfirmed address.
@@ -56,9 +56,9 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// Selects and locks the due emails, each with its next status.
     ///
     /// Outdated emails are withdrawn here, because every attempt passes through this query, in
-    /// whatever order the messages arrived. An email that outdates another one waits while the other
-    /// is being sent, so that it cannot overtake it. This works because instances claim one after
-    /// the other, and see each other's claims.
+    /// whatever order the messages arrived. An email that outdates another one waits while the
+    /// other is being sent, so that it cannot overtake it. This works because instances claim one
+    /// after the other, and see each other's claims.
     ///
     /// The first condition on `due_at` follows from the second, which cannot limit an index scan.
     private static final String DUE =
@@ -111,8 +111,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// Claims one email for each free slot of the rate limit. Slots are evenly spaced, and an
     /// unused one is lost, so no burst follows.
     ///
-    /// Instances claim one after the other, under the lock of `email_pace`. Should the driver commit
-    /// [#BEGIN_CLAIM] separately, the locked row may differ from the one in this statement's
+    /// Instances claim one after the other, under the lock of `email_pace`. Should the driver
+    /// commit [#BEGIN_CLAIM] separately, the locked row may differ from the one in this statement's
     /// snapshot. It has then missed another claim, gets no `turn`, and claims nothing.
     ///
     /// An unconfirmed address may be a stranger's, so its emails leave out what the customer has
@@ -232,7 +232,8 @@ class EmailClaimRepository implements RetentionPolicyProvider {
         var parameters =
                 new MapSqlParameterSource()
                         .addValue("kinds", EmailKind.NAMES.toArray(String[]::new))
-                        .addValue("needingConsent", EmailKind.NEEDING_CONSENT.toArray(String[]::new))
+                        .addValue(
+                                "needingConsent", EmailKind.NEEDING_CONSENT.toArray(String[]::new))
                         .addValue("offers", texts(EmailKind.OFFERS, kind -> kind))
                         .addValue("now", utc(clock.instant()))
                         .addValue("max", max)

@@ -33,7 +33,8 @@ class EmailCommitConfiguration {
         return commits("email-starts", emails::startSending, ClaimedEmail::id);
     }
 
-    /// Returns false if the email is locked or no longer claimed; see [EmailClaimRepository#finish].
+    /// Returns false if the email is locked or no longer claimed; see
+    /// [EmailClaimRepository#finish].
     @Bean
     static GroupCommit<Attempt, Boolean> emailResults(EmailClaimRepository emails) {
         return commits("email-results", emails::finish, attempt -> attempt.email().id());

@@ -2,8 +2,8 @@ package com.winemall.notification.sending;
 
 import com.winemall.notification.email.EmailPriority;
 import com.winemall.notification.email.EmailSettings;
-import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.EmailGateway;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.sending.EmailClaimRepository.Attempt;
 import com.winemall.starter.database.commit.GroupCommit;
@@ -200,7 +200,8 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
         return results.commit(attempt) || emails.finishAlone(attempt);
     }
 
-    private Attempt attempt(ClaimedEmail email, @Nullable RenderedEmail rendered, SendResult result) {
+    private Attempt attempt(
+            ClaimedEmail email, @Nullable RenderedEmail rendered, SendResult result) {
         var subject = rendered == null ? null : rendered.subject();
         var text = rendered == null ? null : rendered.textForStaff();
         if (!(result instanceof SendResult.Postponed(var reason))) {

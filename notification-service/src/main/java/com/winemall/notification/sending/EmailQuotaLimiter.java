@@ -39,8 +39,9 @@ final class EmailQuotaLimiter {
         this.counted = new FixedWindowCounter(jdbc, clock, table, Duration.ofDays(1));
     }
 
-    /// Counts the emails to unconfirmed addresses and those beyond a customer's share, and withdraws
-    /// those that exceed their quota. Retries, and emails that staff send again, do not count.
+    /// Counts the emails to unconfirmed addresses and those beyond a customer's share, and
+    /// withdraws those that exceed their quota. Retries, and emails that staff send again, do not
+    /// count.
     ///
     /// @param claimed the emails that this instance has just claimed
     /// @return the emails that may be sent

@@ -19,7 +19,9 @@ class EmailSweepJob implements PollingJob {
     private final EmailMetrics metrics;
 
     EmailSweepJob(
-            EmailRecipientRepository recipients, EmailClaimRepository claims, EmailMetrics metrics) {
+            EmailRecipientRepository recipients,
+            EmailClaimRepository claims,
+            EmailMetrics metrics) {
         this.recipients = recipients;
         this.claims = claims;
         this.metrics = metrics;

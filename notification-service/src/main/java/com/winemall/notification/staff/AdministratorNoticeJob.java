@@ -109,7 +109,8 @@ public class AdministratorNoticeJob implements PollingJob {
         return 0;
     }
 
-    /// Several instances may do this at once, because a cause has only one email for each addressee.
+    /// Several instances may do this at once, because a cause has only one email for each
+    /// addressee.
     void writeEmails() {
         var waiting =
                 jdbc.sql(

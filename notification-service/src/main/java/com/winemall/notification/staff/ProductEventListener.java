@@ -63,7 +63,8 @@ class ProductEventListener extends EmailListener<ProductEvent> {
     }
 
     /// @param address the manager's email address; absent if the product has no such manager
-    private Stream<Email> email(ProductEvent event, @Nullable String address, EmailContent content) {
+    private Stream<Email> email(
+            ProductEvent event, @Nullable String address, EmailContent content) {
         return Optional.ofNullable(address)
                 .map(to ->
                         new Email(

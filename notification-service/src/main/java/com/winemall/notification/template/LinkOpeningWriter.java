@@ -11,8 +11,8 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Decrypts the token of an email's link just before the email is rendered, so that it is never stored
-/// in clear.
+/// Decrypts the token of an email's link just before the email is rendered, so that it is never
+/// stored in clear.
 @Component
 @Primary
 class LinkOpeningWriter implements EmailWriter {

@@ -34,8 +34,8 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Renders emails with Mustache. The variables are the components of the email's [EmailContent] and of
-/// [Context].
+/// Renders emails with Mustache. The variables are the components of the email's [EmailContent] and
+/// of [Context].
 @Component
 class MustacheEmailWriter implements EmailWriter, EmailPreviewRenderer {
 
@@ -186,8 +186,8 @@ class MustacheEmailWriter implements EmailWriter, EmailPreviewRenderer {
                 claim);
     }
 
-    /// Null if email programs could turn the name into a link: people choose their names themselves,
-    /// and may have signed up with another person's address.
+    /// Null if email programs could turn the name into a link: people choose their names
+    /// themselves, and may have signed up with another person's address.
     private static @Nullable String nameWithoutLink(@Nullable String name) {
         return name == null || LINK.matcher(Normalizer.normalize(name, Normalizer.Form.NFKC)).find()
                 ? null

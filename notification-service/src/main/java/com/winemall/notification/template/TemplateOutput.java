@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Receives what a template writes: the HTML of an email, and its *shape*. The shape is that HTML
-/// with a numbered placeholder for each value. Most emails of a kind have the same shape, so what is
-/// derived from it can be cached.
+/// with a numbered placeholder for each value. Most emails of a kind have the same shape, so what
+/// is derived from it can be cached.
 final class TemplateOutput extends Writer {
 
     /// Mustache passes only values to its escaper, and appends its results to the output.

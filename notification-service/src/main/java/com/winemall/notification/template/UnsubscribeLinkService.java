@@ -55,8 +55,8 @@ public class UnsubscribeLinkService {
         return URI.create(shop + PATH + token(customer, product));
     }
 
-    /// Returns the link that withdraws the recipient's consent to marketing, or null if there is
-    /// no consent. It leads to user-service, which has issued its token.
+    /// Returns the link that withdraws the recipient's consent to marketing, or null if there is no
+    /// consent. It leads to user-service, which has issued its token.
     public @Nullable URI fromMarketing(Recipient recipient) {
         var token = recipient.unsubscribeToken();
         return token == null ? null : URI.create(shop + MARKETING_PATH + token);

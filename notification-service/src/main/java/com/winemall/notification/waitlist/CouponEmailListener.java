@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Writes emails to customers on a campaign's waitlist. A customer who gets a coupon at once gets no
-/// email, because the response to the claim contains the code.
+/// Writes emails to customers on a campaign's waitlist. A customer who gets a coupon at once gets
+/// no email, because the response to the claim contains the code.
 @Component
 class CouponEmailListener extends EmailListener<CouponEvent> {
 

@@ -153,7 +153,8 @@ class BounceIT {
         is(204, null, SNS.signed(notification(bounce("Transient", address, email.id()))));
 
         assertThat(suppressions("")).isEmpty();
-        assertThat(email(email).get("lastError").asString()).isEqualTo("bounced: Transient, General");
+        assertThat(email(email).get("lastError").asString())
+                .isEqualTo("bounced: Transient, General");
         assertThat(email(email).get("status").asString()).isEqualTo("SENT");
     }
 

@@ -181,7 +181,8 @@ class ContractFileClientIT {
                         7,
                         null);
         var paid =
-                new OrderEmail.OrderPaid(SomeEmails.ORDER, 1, new Amount(1), SomeEmails.DUE, contract);
+                new OrderEmail.OrderPaid(
+                        SomeEmails.ORDER, 1, new Amount(1), SomeEmails.DUE, contract);
         return SomeEmails.claimed(
                 paid, new Recipient("jane@example.com", "Jane", Language.of(language)));
     }

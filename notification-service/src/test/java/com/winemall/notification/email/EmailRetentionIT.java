@@ -11,8 +11,8 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.OrderId;
 import com.winemall.notification.content.AccountEmail;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.email.Addressee.Customer;
@@ -137,7 +137,8 @@ class EmailRetentionIT {
                                         null,
                                         "Dear Kim"),
                                 new OrderEmail.ReplacementCanceled(order, false, null, "Dear Kim"),
-                                new OfferEmail.BallotEntryExcluded("Spring", "/", "Dear Kim", in(0)),
+                                new OfferEmail.BallotEntryExcluded(
+                                        "Spring", "/", "Dear Kim", in(0)),
                                 new OfferEmail.SaleCancelled("Spring", "Dear all", null, false))
                         .map(it ->
                                 new Email(

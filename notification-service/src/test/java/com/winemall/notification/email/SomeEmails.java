@@ -2,14 +2,14 @@ package com.winemall.notification.email;
 
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.Line;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.Line;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.content.OrderEmail.PaymentRequest;
 import com.winemall.notification.sending.ClaimedEmail;

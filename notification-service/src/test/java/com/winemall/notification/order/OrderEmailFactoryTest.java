@@ -3,13 +3,13 @@ package com.winemall.notification.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
@@ -151,7 +151,8 @@ class OrderEmailFactoryTest {
 
         assertThat(OutcomeEmailFactory.contentOf(canceled, null))
                 .isEqualTo(
-                        new OrderEmail.OrderCanceled(order, reason, PromoCodeProblem.USED, null, null));
+                        new OrderEmail.OrderCanceled(
+                                order, reason, PromoCodeProblem.USED, null, null));
     }
 
     @Test

@@ -7,8 +7,8 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeEmail;
-import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.email.EmailId;
+import com.winemall.notification.lookup.SaleContentFactory;
 import com.winemall.notification.reminder.ReminderPlan.Interested;
 import com.winemall.notification.reminder.ReminderPlan.Written;
 import com.winemall.starter.clients.api.SaleLookup;
@@ -150,7 +150,8 @@ class ReminderPlanTest {
     void a_reminder_that_the_customer_has_cancelled_is_deleted() {
         var plan = at(-10, release(forAll(NOON)));
 
-        assertThat(toDelete(plan, List.of(VIP), List.of(waiting(plan, KIM)))).containsExactly(EMAIL);
+        assertThat(toDelete(plan, List.of(VIP), List.of(waiting(plan, KIM))))
+                .containsExactly(EMAIL);
     }
 
     @Test

@@ -39,8 +39,8 @@ import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
 import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
 import com.winemall.contracts.product.ProductEvent.StockDepleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
-import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.AccountState;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
@@ -1029,7 +1029,8 @@ class RestockServiceIT {
     }
 
     private Instant requestToPayDueAt(OrderId order) {
-        return jdbc.sql("select due_at from email where cause = :order and kind = 'PAYMENT_REQUEST'")
+        return jdbc.sql(
+                        "select due_at from email where cause = :order and kind = 'PAYMENT_REQUEST'")
                 .param("order", order.toString())
                 .query(OffsetDateTime.class)
                 .single()

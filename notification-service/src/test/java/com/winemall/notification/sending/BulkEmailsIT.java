@@ -8,9 +8,9 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.email.Addressee;
@@ -98,7 +98,9 @@ class BulkEmailsIT {
                                 .flatMap(List::stream)
                                 .map(ClaimedEmail::kind))
                 .containsExactly(
-                        EmailKind.PAYMENT_REQUEST, EmailKind.RELEASE_REMINDER, EmailKind.ANNOUNCEMENT);
+                        EmailKind.PAYMENT_REQUEST,
+                        EmailKind.RELEASE_REMINDER,
+                        EmailKind.ANNOUNCEMENT);
     }
 
     @Test
@@ -161,7 +163,8 @@ class BulkEmailsIT {
                         7,
                         null);
         var paid =
-                new OrderEmail.OrderPaid(SomeEmails.ORDER, 1, new Amount(1), SomeEmails.DUE, contract);
+                new OrderEmail.OrderPaid(
+                        SomeEmails.ORDER, 1, new Amount(1), SomeEmails.DUE, contract);
         var moved =
                 new FulfilmentEmail.AddressChanged(
                         SomeEmails.ORDER, false, "Own Words 2", null, null);
@@ -237,7 +240,8 @@ class BulkEmailsIT {
     }
 
     private Email email(CustomerId to, EmailContent content) {
-        return new Email(database.emails.newId(), "news", null, new Addressee.Customer(to), content);
+        return new Email(
+                database.emails.newId(), "news", null, new Addressee.Customer(to), content);
     }
 
     private List<ClaimedEmail> claim(int max) {

@@ -212,7 +212,8 @@ class EmailDeliveryJobIT {
         assertThat(database.count("handed_at is not null")).isZero();
         assertThat(
                         database.jdbc
-                                .sql("select previous_status from email_resend where email_id = :id")
+                                .sql(
+                                        "select previous_status from email_resend where email_id = :id")
                                 .param("id", email.id().value())
                                 .query(String.class)
                                 .list())

@@ -252,7 +252,8 @@ class EmailRepositoryIT {
 
         database.write(List.of(later, now));
 
-        assertThat(database.queries.waiting().get(EmailKind.PAYMENT_REMINDER).emails()).isEqualTo(1);
+        assertThat(database.queries.waiting().get(EmailKind.PAYMENT_REMINDER).emails())
+                .isEqualTo(1);
         assertThat(claim()).extracting(ClaimedEmail::id).containsExactly(now.id());
         assertThat(database.summary(later).status()).isEqualTo(EmailStatus.PENDING);
 
@@ -426,7 +427,8 @@ class EmailRepositoryIT {
     void more_time_to_pay_also_postpones_a_reminder_that_waits_for_its_address() {
         var customer = newCustomer();
         var deadline = in(60).truncatedTo(ChronoUnit.SECONDS);
-        var reminder = SomeEmails.reminderOf(SomeEmails.ORDER.toString(), customer, in(-1), deadline);
+        var reminder =
+                SomeEmails.reminderOf(SomeEmails.ORDER.toString(), customer, in(-1), deadline);
         database.write(List.of(reminder));
 
         var later = deadline.plus(Duration.ofHours(1));

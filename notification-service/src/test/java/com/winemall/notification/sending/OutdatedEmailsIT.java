@@ -9,8 +9,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.EmailContent;
+import com.winemall.notification.content.FulfilmentEmail;
 import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.content.OrderEmail;
 import com.winemall.notification.email.Addressee;
@@ -145,7 +145,11 @@ class OutdatedEmailsIT {
 
     @Test
     void the_end_of_a_campaign_outdates_the_position_on_its_waitlist() {
-        var end = email("spring/notice/9", customer, new OfferEmail.WaitlistClosed("Spring", true, null));
+        var end =
+                email(
+                        "spring/notice/9",
+                        customer,
+                        new OfferEmail.WaitlistClosed("Spring", true, null));
 
         database.write(List.of(joined("spring/notice/8", customer), end));
 

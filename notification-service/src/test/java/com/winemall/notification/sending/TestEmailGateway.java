@@ -1,7 +1,7 @@
 package com.winemall.notification.sending;
 
-import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.EmailGateway;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import java.util.List;
 import java.util.Queue;

@@ -29,7 +29,8 @@ class EmailProgramsTest {
 
     @Test
     void emails_have_the_colours_of_the_pages() throws IOException {
-        var ofPages = colours(Files.readString(Path.of("../frontend/src/main/web/common/tokens.css")));
+        var ofPages =
+                colours(Files.readString(Path.of("../frontend/src/main/web/common/tokens.css")));
 
         assertThat(colours(templates())).isNotEmpty().isSubsetOf(ofPages);
     }

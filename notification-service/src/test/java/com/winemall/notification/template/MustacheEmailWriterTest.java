@@ -8,23 +8,23 @@ import static com.winemall.notification.email.SomeEmails.claimed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.ReplenishmentId;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Units;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.notification.content.AccountEmail;
 import com.winemall.notification.content.Amount;
-import com.winemall.notification.content.FulfilmentEmail;
-import com.winemall.notification.content.Line;
 import com.winemall.notification.content.EmailContent;
 import com.winemall.notification.content.EmailKind;
+import com.winemall.notification.content.FulfilmentEmail;
+import com.winemall.notification.content.Line;
 import com.winemall.notification.content.NoticeEmail;
 import com.winemall.notification.content.OfferEmail;
 import com.winemall.notification.content.OrderEmail;
@@ -352,7 +352,8 @@ class MustacheEmailWriterTest {
                 "evil．example"
             })
     void a_name_that_could_become_a_link_is_left_out(String name) {
-        var email = write(PAYMENT_REQUEST, new Recipient("victim@example.com", name, Language.ENGLISH));
+        var email =
+                write(PAYMENT_REQUEST, new Recipient("victim@example.com", name, Language.ENGLISH));
 
         assertThat(email.text()).startsWith("Thank you for your order.").doesNotContain("evil");
         assertThat(email.html()).doesNotContain("evil");
@@ -511,7 +512,11 @@ class MustacheEmailWriterTest {
     void a_refused_coupon_is_explained_in_both_languages() {
         var facts =
                 new OrderEmail.OrderCanceled(
-                        ORDER, CancelReason.PROMO_CODE_REJECTED, PromoCodeProblem.EXPIRED, null, null);
+                        ORDER,
+                        CancelReason.PROMO_CODE_REJECTED,
+                        PromoCodeProblem.EXPIRED,
+                        null,
+                        null);
 
         assertThat(write(facts, HANEUL).text())
                 .contains("적용하신 프로모션 코드를 사용할 수 없어 주문을 진행하지 못했습니다.\n유효 기간이 지난 프로모션 코드입니다.\n");
@@ -659,8 +664,11 @@ class MustacheEmailWriterTest {
     void staff_read_what_a_new_order_has_and_where_it_goes() {
         var store = LocalizedText.of("WineMall Seoul", "와인몰 서울");
         var collected =
-                new StaffEmail.NewOrder(ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), store, false);
-        var sent = new StaffEmail.NewOrder(ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), null, true);
+                new StaffEmail.NewOrder(
+                        ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), store, false);
+        var sent =
+                new StaffEmail.NewOrder(
+                        ORDER, PAYMENT_REQUEST.total(), PAYMENT_REQUEST.lines(), null, true);
 
         assertThat(write(collected, KOREAN_STAFF).html())
                 .contains("Château Margaux 2015 x 2", "방문 수령: 와인몰 서울");
@@ -1197,7 +1205,8 @@ class MustacheEmailWriterTest {
 
     @Test
     void staff_are_not_greeted_by_name() {
-        var email = write(PAYMENT_REQUEST, new Recipient("staff@example.com", null, Language.ENGLISH));
+        var email =
+                write(PAYMENT_REQUEST, new Recipient("staff@example.com", null, Language.ENGLISH));
 
         assertThat(email.text()).startsWith("Thank you for your order.").doesNotContain("Dear");
         assertThat(email.html()).doesNotContain("Dear");
@@ -1213,7 +1222,10 @@ class MustacheEmailWriterTest {
         var translated = WRITER.write(claimed(canceled(CancelReason.CUSTOMER_REQUEST), reader));
         var withoutSentence = WRITER.write(claimed(canceled(CancelReason.OPERATOR), reader));
         var withoutTemplate =
-                WRITER.write(claimed(new OfferEmail.AllocationRequestNotGranted("Spring", wine), reader));
+                WRITER.write(
+                        claimed(
+                                new OfferEmail.AllocationRequestNotGranted("Spring", wine),
+                                reader));
 
         assertThat(translated.subject()).isEqualTo("[Test Cellar] Via mendo estas nuligita");
         assertThat(translated.text()).startsWith("Vi petis tion.\n\n-- \nTest Cellar, represented");

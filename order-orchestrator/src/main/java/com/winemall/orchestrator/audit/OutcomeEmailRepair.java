@@ -7,8 +7,8 @@ import com.winemall.orchestrator.saga.MessageRecoveryService;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Republishes an order's outcome if its payment request or cancellation email is missing.
-/// This is safe because order-service is an idempotent consumer.
+/// Republishes an order's outcome if its payment request or cancellation email is missing. This is
+/// safe because order-service is an idempotent consumer.
 @Component
 class OutcomeEmailRepair implements Repair {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /// Reconciles a read model with its source. A read model is built from another service's events, so
-/// a lost event leaves it permanently stale. Both services list `items` for each order, user,
-/// wine or sale, and the read model must have every source item (ADR 70).
+/// a lost event leaves it permanently stale. Both services list `items` for each order, user, wine
+/// or sale, and the read model must have every source item (ADR 70).
 ///
 /// @param itemsIfAbsent the items that count as present if the read model does not list the id
 record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<String> itemsIfAbsent) {
@@ -70,13 +70,5 @@ record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<Stri
                     Set.of("PACK_SIZE 1"));
 
     static final List<ReadModelRule> ALL =
-            List.of(
-                    USERS,
-                    ADDRESSES,
-                    FORMER_USERS,
-                    EMAILS,
-                    OFFERS,
-                    GRADES,
-                    SHIPMENTS,
-                    PACK_SIZES);
+            List.of(USERS, ADDRESSES, FORMER_USERS, EMAILS, OFFERS, GRADES, SHIPMENTS, PACK_SIZES);
 }

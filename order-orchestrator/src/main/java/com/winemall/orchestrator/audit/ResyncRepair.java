@@ -134,7 +134,9 @@ class ResyncRepair implements Repair {
                     DELETE_ACCOUNT_AGAIN,
                     SEND_OFFERS,
                     CORRECT_PACK_SIZE ->
-                    List.of(new RepairStep(text(kind + ".step", difference.missing().size()), null));
+                    List.of(
+                            new RepairStep(
+                                    text(kind + ".step", difference.missing().size()), null));
         };
     }
 
@@ -146,8 +148,7 @@ class ResyncRepair implements Repair {
                         versionOf(difference.source()),
                         versionOf(difference.readModel()));
         switch (kind) {
-            case PUBLISH_USER, PUBLISH_DELETION ->
-                    call(ShopService.USERS, "user", gap, request);
+            case PUBLISH_USER, PUBLISH_DELETION -> call(ShopService.USERS, "user", gap, request);
             case DELETE_ACCOUNT_AGAIN -> call(ShopService.USERS, "deleted-user", gap, request);
             case CORRECT_GRADE -> call(ShopService.USERS, "grade", gap, request);
             case CORRECT_SHIPMENT -> call(ShopService.PRODUCTS, "shipment", gap, request);

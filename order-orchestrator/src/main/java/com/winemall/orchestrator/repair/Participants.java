@@ -2,8 +2,8 @@ package com.winemall.orchestrator.repair;
 
 import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.CouponRepairApi.LostRedemption;
-import com.winemall.audit.order.KnownOrder;
 import com.winemall.audit.order.EmailTraceApi;
+import com.winemall.audit.order.KnownOrder;
 import com.winemall.audit.order.OrderRepairApi;
 import com.winemall.audit.order.OrderRepairApi.EndOrder;
 import com.winemall.audit.order.OrderRepairApi.KeepOrder;

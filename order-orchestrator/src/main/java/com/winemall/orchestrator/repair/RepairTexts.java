@@ -22,9 +22,11 @@ final class RepairTexts {
     static final LocalizedText KEEP_INSTEAD_OF_LATER = TEXTS.inAllLanguages("keepInsteadOfLater");
     static final LocalizedText END = TEXTS.inAllLanguages("end");
 
-    static final RepairStep PAYMENT_ACCEPTED = RepairStep.of(TEXTS.inAllLanguages("paymentAccepted"));
+    static final RepairStep PAYMENT_ACCEPTED =
+            RepairStep.of(TEXTS.inAllLanguages("paymentAccepted"));
     static final RepairStep REFUND_RECORDED = RepairStep.of(TEXTS.inAllLanguages("refundRecorded"));
-    static final RepairStep REFUND_KEEPS_BOTTLES = RepairStep.of(TEXTS.inAllLanguages("refundKeepsBottles"));
+    static final RepairStep REFUND_KEEPS_BOTTLES =
+            RepairStep.of(TEXTS.inAllLanguages("refundKeepsBottles"));
     static final RepairStep COUPON_USED = RepairStep.of(TEXTS.inAllLanguages("couponUsed"));
     static final RepairStep SAGA_PAID = RepairStep.of(TEXTS.inAllLanguages("sagaPaid"));
     static final RepairStep CANCELLED = RepairStep.of(TEXTS.inAllLanguages("cancelled"));
@@ -32,7 +34,8 @@ final class RepairTexts {
     static final RepairStep COMPENSATED = RepairStep.of(TEXTS.inAllLanguages("compensated"));
     static final RepairStep MONEY_RETURNED = RepairStep.of(TEXTS.inAllLanguages("moneyReturned"));
     static final RepairStep NO_MONEY = RepairStep.of(TEXTS.inAllLanguages("noMoney"));
-    static final RepairStep CUSTOMER_UNKNOWN = RepairStep.of(TEXTS.inAllLanguages("customerUnknown"));
+    static final RepairStep CUSTOMER_UNKNOWN =
+            RepairStep.of(TEXTS.inAllLanguages("customerUnknown"));
 
     private RepairTexts() {}
 

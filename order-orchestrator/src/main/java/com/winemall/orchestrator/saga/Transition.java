@@ -2,8 +2,8 @@ package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.reply.SagaReply;
@@ -104,7 +104,8 @@ final class Transition {
     // Replies.
 
     void reservation(StockReserved reserved) {
-        reservation = new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromBackorder());
+        reservation =
+                new Reservation(reserved.lines(), reserved.heldUntil(), reserved.fromBackorder());
     }
 
     void discount(long amount, @Nullable Long minimum) {

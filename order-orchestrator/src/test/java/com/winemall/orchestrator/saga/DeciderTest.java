@@ -22,12 +22,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
@@ -298,7 +298,9 @@ class DeciderTest {
         now = NOON.plus(Duration.ofHours(3));
 
         var decision =
-                reply(waiting, served(order, now.plus(TIMES.holdFor(order.unattendedPaymentWindow()))));
+                reply(
+                        waiting,
+                        served(order, now.plus(TIMES.holdFor(order.unattendedPaymentWindow()))));
 
         var completed = outcome(decision, OrderCompleted.class);
         assertThat(completed.reservedAfterWait()).isTrue();

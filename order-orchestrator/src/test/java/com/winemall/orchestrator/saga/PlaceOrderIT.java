@@ -21,9 +21,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
@@ -275,7 +275,8 @@ class PlaceOrderIT {
                                 1,
                                 order.waitUntil()));
         assertThat(completed.reservedAfterWait()).isTrue();
-        assertThat(completed.paymentDueAt()).isEqualTo(clock.instant().plus(UNATTENDED_PAYMENT_WINDOW));
+        assertThat(completed.paymentDueAt())
+                .isEqualTo(clock.instant().plus(UNATTENDED_PAYMENT_WINDOW));
     }
 
     @Test

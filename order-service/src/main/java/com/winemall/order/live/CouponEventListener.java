@@ -43,8 +43,10 @@ class CouponEventListener extends BatchListener<CouponEvent> {
                 switch (event) {
                     case CouponAssigned it -> Frame.ofStatus(Kind.COUPON, id, "ASSIGNED", it.at());
                     case CouponWaitlisted it ->
-                            new Frame(Kind.POSITION, id, "WAITLISTED", null, it.position(), it.at());
-                    case CouponWaitlistLeft it -> Frame.ofStatus(Kind.POSITION, id, "LEFT", it.at());
+                            new Frame(
+                                    Kind.POSITION, id, "WAITLISTED", null, it.position(), it.at());
+                    case CouponWaitlistLeft it ->
+                            Frame.ofStatus(Kind.POSITION, id, "LEFT", it.at());
                 };
         return new CustomerUpdate(event.customerId(), event.version(), frame);
     }

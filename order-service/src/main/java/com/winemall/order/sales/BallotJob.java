@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Takes the steps of ballots, and fetches the rounds that they wait for. It is a polling job of its own,
-/// so that a large draw delays no other sale.
+/// Takes the steps of ballots, and fetches the rounds that they wait for. It is a polling job of
+/// its own, so that a large draw delays no other sale.
 @Component
 class BallotJob implements PollingJob {
 

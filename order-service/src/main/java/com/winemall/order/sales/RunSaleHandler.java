@@ -148,8 +148,8 @@ public class RunSaleHandler {
         return offerCommand(id, "sale closed by an operator", locked -> locked.rules().close());
     }
 
-    /// Cancels a sale, and returns as soon as the sale is closed. The polling job cancels its orders
-    /// afterwards.
+    /// Cancels a sale, and returns as soon as the sale is closed. The polling job cancels its
+    /// orders afterwards.
     ///
     /// @param message the merchant's words to the customers
     public Optional<Outcome> cancel(SaleId id, String message) {

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Enforces separation of duties between the staff who manage a release and its entrants. A user
-/// is one or the other, whichever came first. Staff cannot enter a ballot at all (ADR 123).
+/// Enforces separation of duties between the staff who manage a release and its entrants. A user is
+/// one or the other, whichever came first. Staff cannot enter a ballot at all (ADR 123).
 public interface StaffDecisionRepository {
 
-    /// Records that a user is about to decide, unless the user is an entrant. A decision before
-    /// the first entry is not recorded, because it treats all later entrants alike.
+    /// Records that a user is about to decide, unless the user is an entrant. A decision before the
+    /// first entry is not recorded, because it treats all later entrants alike.
     ///
-    /// An entrant of a release has a lot that is not drawn, a position on the waitlist, or an unpaid
-    /// order. An entrant of a ballot has entered it before joining the staff.
+    /// An entrant of a release has a lot that is not drawn, a position on the waitlist, or an
+    /// unpaid order. An entrant of a ballot has entered it before joining the staff.
     ///
     /// @param id the decision ID
     /// @return false if the user is an entrant

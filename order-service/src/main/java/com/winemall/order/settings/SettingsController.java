@@ -12,11 +12,11 @@ import com.winemall.order.settings.SettingsForms.LookForm;
 import com.winemall.order.settings.SettingsForms.MerchantForm;
 import com.winemall.order.settings.SettingsForms.NoticesForm;
 import com.winemall.order.settings.SettingsForms.OpeningForm;
+import com.winemall.order.settings.SettingsForms.PaymentMethodsForm;
 import com.winemall.order.settings.SettingsForms.PickupForm;
 import com.winemall.order.settings.SettingsForms.RegionForm;
 import com.winemall.order.settings.SettingsForms.TimesToPayForm;
 import com.winemall.order.settings.SettingsForms.VatForm;
-import com.winemall.order.settings.SettingsForms.PaymentMethodsForm;
 import com.winemall.order.settings.SettingsHistoryRepository.SettingsChange;
 import com.winemall.settings.CountryRules;
 import com.winemall.settings.LegalText;
@@ -319,7 +319,8 @@ class SettingsController {
         "409 SETTINGS_CHANGED"
     })
     @PutMapping("/api/settings/payment-methods")
-    SettingsView savePaymentMethods(Caller caller, @Valid @RequestBody Edit<PaymentMethodsForm> edit) {
+    SettingsView savePaymentMethods(
+            Caller caller, @Valid @RequestBody Edit<PaymentMethodsForm> edit) {
         return save(caller, edit, SectionName.PAYMENT_METHODS, ShopSettings::paymentMethods);
     }
 

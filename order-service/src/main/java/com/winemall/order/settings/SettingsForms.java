@@ -356,9 +356,7 @@ final class SettingsForms {
         public void fill(SectionBuilder<DeliveryOffer> section, DeliveryOffer before) {
             var known = countries.stream().map(it -> requireCountry("value.countries", it));
             section.set("countries", known.distinct().sorted().toList())
-                    .set(
-                            "zones",
-                            zones == null ? List.of() : ZoneForm.zones(zones));
+                    .set("zones", zones == null ? List.of() : ZoneForm.zones(zones));
         }
     }
 

@@ -12,7 +12,8 @@ interface SettingsProblem {
                     "REGION_FIXED",
                     409,
                     "The currency and the time zone cannot be changed any more");
-    Problem NO_PAYMENT_METHOD = new Problem("NO_PAYMENT_METHOD", 409, "Some customers could no longer pay");
+    Problem NO_PAYMENT_METHOD =
+            new Problem("NO_PAYMENT_METHOD", 409, "Some customers could no longer pay");
     Problem STORE_IN_USE =
             new Problem("STORE_IN_USE", 409, "Orders are still to be collected in this store");
     Problem CHECKLIST_INCOMPLETE =

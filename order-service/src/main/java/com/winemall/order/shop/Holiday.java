@@ -13,7 +13,8 @@ import java.util.Map;
 /// @param message the notice shown to customers
 public record Holiday(Instant from, Instant until, LocalizedText message) {
 
-    public static final Problem SHOP_ON_HOLIDAY = new Problem("SHOP_ON_HOLIDAY", 409, "The shop is closed");
+    public static final Problem SHOP_ON_HOLIDAY =
+            new Problem("SHOP_ON_HOLIDAY", 409, "The shop is closed");
 
     boolean includes(Instant now) {
         return !now.isBefore(from) && now.isBefore(until);

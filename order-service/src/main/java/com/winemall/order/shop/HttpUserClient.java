@@ -8,10 +8,10 @@ import com.winemall.starter.clients.api.AddresseeLookupApi;
 import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
 import com.winemall.starter.clients.api.DirectoryApi;
 import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
-import com.winemall.starter.clients.api.UserLookupApi;
-import com.winemall.starter.clients.api.UserLookupApi.Lookup;
 import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.clients.api.ProfileApi;
+import com.winemall.starter.clients.api.UserLookupApi;
+import com.winemall.starter.clients.api.UserLookupApi.Lookup;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.util.Collection;
@@ -28,8 +28,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
-/// Looks users up in user-service, for requests of staff and for invoices. Customers' requests
-/// and the polling jobs of orders do not depend on user-service.
+/// Looks users up in user-service, for requests of staff and for invoices. Customers' requests and
+/// the polling jobs of orders do not depend on user-service.
 @Component
 class HttpUserClient implements UserClient, UserDirectoryClient {
 

@@ -560,7 +560,8 @@ class BankStatementIT {
                 "{\"method\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
                         .formatted(customer.get("/api/stores").at("/0/id"));
         var answer =
-                inBackground(() -> customer.put("/api/orders/" + order + "/payment-method", choice));
+                inBackground(
+                        () -> customer.put("/api/orders/" + order + "/payment-method", choice));
         var command =
                 (ExtendHold)
                         commands.await(it ->

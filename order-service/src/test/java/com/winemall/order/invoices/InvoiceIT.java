@@ -395,7 +395,9 @@ class InvoiceIT {
 
         assertThat(series).doesNotHaveDuplicates();
         // Other tests may have advanced the clock by more than the week for which a loss is shown.
-        jdbc.sql("update database_data_loss set noticed_at = ?").param(utc(TestClock.now())).update();
+        jdbc.sql("update database_data_loss set noticed_at = ?")
+                .param(utc(TestClock.now()))
+                .update();
         assertThat(status().text("/dataLoss/lastNumber")).isEqualTo(series.getLast());
     }
 

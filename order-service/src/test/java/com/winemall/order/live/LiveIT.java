@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;

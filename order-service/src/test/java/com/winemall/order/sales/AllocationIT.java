@@ -21,8 +21,8 @@ import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.AllocationEnding;
 import com.winemall.contracts.order.SaleNotice.AllocationOffered;
-import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
 import com.winemall.contracts.order.SaleNotice.AllocationRequestNotGranted;
+import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.firstcome.batches.EntryBatchHandler;
 import com.winemall.firstcome.pool.AdmissionAttempt;
@@ -182,7 +182,8 @@ class AllocationIT {
             as(kim).post(sale("/entries"), invalid).expect(400);
         }
         var taken = as(kim).post(sale("/entries"), entry.formatted(merchant.wine, 1, white, 2));
-        as(kim).put(sale("/allocation-requests/me?productId=" + white), "{\"quantity\":2}").expect(200);
+        as(kim).put(sale("/allocation-requests/me?productId=" + white), "{\"quantity\":2}")
+                .expect(200);
         var file = admin.with("Accept", "text/csv").get(sale("/allocations")).content();
 
         assertThat(tooMany.expect(409).text("productId")).isEqualTo(white.toString());
@@ -195,7 +196,8 @@ class AllocationIT {
                 .containsExactly(merchant.wine, white);
         assertThat(as(kim).get("/api/allocations/me").body()).hasSize(1);
         assertThat(own(kim).path("items").findValuesAsString("taken")).containsExactly("1", "2");
-        assertThat(own(kim).path("items").findValuesAsString("requested")).containsExactly("0", "2");
+        assertThat(own(kim).path("items").findValuesAsString("requested"))
+                .containsExactly("0", "2");
         assertThat(csv("PUT", "", file).expect(200).at("items").findValuesAsString("listed"))
                 .containsExactly("2", "4");
         assertThat(notices.messages())
@@ -358,8 +360,7 @@ class AllocationIT {
     void five_thousand_customers_take_their_shares_at_once() {
         warehouse.has(merchant.wine, 5_000);
         plan(5_000, "");
-        var crowd =
-                IntStream.range(0, 5_000).mapToObj(i -> users.add("Guest " + i, true)).toList();
+        var crowd = IntStream.range(0, 5_000).mapToObj(i -> users.add("Guest " + i, true)).toList();
         csv(
                         "PUT",
                         "",
@@ -590,7 +591,8 @@ class AllocationIT {
         assertThat(as(park).get(sale("/allocation-requests/me")).text("granted")).isEqualTo("1");
         awaitStatus("CLOSED");
         var notGranted =
-                notices.await(it -> it instanceof AllocationRequestNotGranted && it.saleId().equals(id));
+                notices.await(
+                        it -> it instanceof AllocationRequestNotGranted && it.saleId().equals(id));
         assertThat(notGranted.customerId()).isEqualTo(last.id());
         assertThat(shares("granted")).containsExactly("0", "0", "1", "0");
     }
@@ -690,8 +692,7 @@ class AllocationIT {
         pay(take(lee, 3, "first").expect(201).orderId(), lee, 3);
         pay(take(kim, 1, "first").expect(201).orderId(), kim, 1);
         var others = Stream.generate(() -> users.add("Other", true)).limit(500);
-        var group =
-                users.addGroup(Stream.concat(others, Stream.of(kim, lee)).toArray(User[]::new));
+        var group = users.addGroup(Stream.concat(others, Stream.of(kim, lee)).toArray(User[]::new));
         var directory = "/api/customers/directory?size=3&group=" + group + "&sort=";
         BiConsumer<String, List<String>> awaitNames =
                 (sort, names) ->
@@ -890,8 +891,7 @@ class AllocationIT {
                 .until(
                         () ->
                                 shop.saga.received(
-                                        OrderPlaced.class,
-                                        it -> it.customerId().equals(user.id())),
+                                        OrderPlaced.class, it -> it.customerId().equals(user.id())),
                         it -> !it.isEmpty())
                 .getFirst();
     }

@@ -102,7 +102,8 @@ class BallotLapseIT {
         var choice =
                 "{\"method\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
                         .formatted(winner.get("/api/stores").at("/0/id"));
-        var chosen = inBackground(() -> winner.put("/api/orders/" + order + "/payment-method", choice));
+        var chosen =
+                inBackground(() -> winner.put("/api/orders/" + order + "/payment-method", choice));
         extendHoldBeyond(TestClock.now().plus(Duration.ofDays(1)));
         chosen.join().expect(200);
     }

@@ -134,7 +134,8 @@ class CallersIT {
     void a_release_tells_who_got_the_bottle_who_came_too_late_and_who_did_not_come() {
         var release = merchant.opened(plan().quantity(1));
         var order = enter(release, kim).text("orderId");
-        shop.as(kim.id()).put("/api/sales/" + release + "/allocation-requests/me", "{\"quantity\":2}");
+        shop.as(kim.id())
+                .put("/api/sales/" + release + "/allocation-requests/me", "{\"quantity\":2}");
         enter(release, lee);
         merchant.command(release, "close");
 

@@ -13,8 +13,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
@@ -240,7 +240,8 @@ class OfferIT {
                 shop.admin.put(
                         "/api/allocations/" + allocation + "/leftover",
                         "{\"to\":\"RELEASE\",\"targetReleaseId\":\"%s\"}".formatted(release));
-        assertThat(chosen.expect(200).text("/leftover/targetReleaseId")).isEqualTo(release.toString());
+        assertThat(chosen.expect(200).text("/leftover/targetReleaseId"))
+                .isEqualTo(release.toString());
         merchant.change(release, items(10, red)).assertProblem(409, "SALE_IS_TARGET_RELEASE");
         merchant.warehouse.passesOn(10, 20);
 
@@ -250,7 +251,8 @@ class OfferIT {
                 .untilAsserted(() ->
                         assertThat(each(merchant.view(release), "quantity"))
                                 .containsExactly("10", "20"));
-        assertThat(merchant.warehouse.targetReleaseOf(allocation)).isEqualTo(itemOf(release, white));
+        assertThat(merchant.warehouse.targetReleaseOf(allocation))
+                .isEqualTo(itemOf(release, white));
     }
 
     private static SalePlanJson offerOf(ProductId... wines) {

@@ -99,7 +99,9 @@ class PaymentMethodsIT {
 
             assertThat(shop.get(order, "/payment-methods").content())
                     .isEqualTo("{\"methods\":[{\"method\":\"AT_PICKUP\",\"within\":\"PT72H\"}]}");
-            shop.customer.post(order, "payment-sessions").assertProblem(409, "PAYMENT_METHOD_NOT_OFFERED");
+            shop.customer
+                    .post(order, "payment-sessions")
+                    .assertProblem(409, "PAYMENT_METHOD_NOT_OFFERED");
             shop.customer.pay(order, "tok_ok").assertProblem(409, "PAYMENT_METHOD_NOT_OFFERED");
             shop.newCustomer().get("/api/orders/" + order + "/payment-methods").expect(404);
 
@@ -291,7 +293,8 @@ class PaymentMethodsIT {
                 var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
             var answer =
                     inBackground(() ->
-                            shop.customer.put("/api/orders/" + order + "/payment-method", TRANSFER));
+                            shop.customer.put(
+                                    "/api/orders/" + order + "/payment-method", TRANSFER));
             var asked =
                     (ExtendHold)
                             commands.await(it ->

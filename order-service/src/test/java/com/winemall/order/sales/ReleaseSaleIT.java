@@ -19,9 +19,9 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
@@ -32,8 +32,8 @@ import com.winemall.contracts.topic.Topic;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.firstcome.reconciliation.PoolService;
+import com.winemall.firstcome.redis.PoolScriptClient;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
@@ -86,8 +86,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 @OrderServiceTest
 class ReleaseSaleIT {
@@ -211,8 +211,7 @@ class ReleaseSaleIT {
         var other = enter(sale, guest.withKey("twice"));
         assertThat(other.code()).isEqualTo("ALREADY_ENTERED");
         assertThat(other.text("orderId")).isEqualTo(answers.getFirst().text("orderId"));
-        assertThat(enter(sale, guest.withKey("x".repeat(256))).code())
-                .isEqualTo("INVALID_REQUEST");
+        assertThat(enter(sale, guest.withKey("x".repeat(256))).code()).isEqualTo("INVALID_REQUEST");
     }
 
     @Test
@@ -357,8 +356,7 @@ class ReleaseSaleIT {
         for (var guest : List.of(second, admitted, newGuest())) {
             leave(sale, guest).assertProblem(404, "NOT_WAITING");
         }
-        assertThat(leave(new SaleId(UUID.randomUUID()), second).code())
-                .isEqualTo("SALE_NOT_FOUND");
+        assertThat(leave(new SaleId(UUID.randomUUID()), second).code()).isEqualTo("SALE_NOT_FOUND");
         assertThat(enter(sale, second).number("position")).isEqualTo(2);
         assertUnits(sale, 1, 0, 1, 0, 0);
     }
@@ -800,8 +798,7 @@ class ReleaseSaleIT {
     @Test
     void an_earmark_is_repeated_in_case_the_news_of_more_units_is_lost() {
         warehouse.has(wine, 4);
-        var sale =
-                merchant.created(plan().quantity(10).startsAt(TestClock.now().plusSeconds(600)));
+        var sale = merchant.created(plan().quantity(10).startsAt(TestClock.now().plusSeconds(600)));
         await().until(() -> merchant.view(sale).has("missing"));
 
         warehouse.has(wine, 10);
@@ -1114,7 +1111,8 @@ class ReleaseSaleIT {
         assertThat(grants.stream().map(CompletableFuture::join).map(Answer::orderId))
                 .containsOnly(placed.orderId());
         assertThat(grants.stream().map(CompletableFuture::join).map(Answer::code))
-                .containsExactlyInAnyOrder("", "ALLOCATION_REQUEST_GRANTED", "ALLOCATION_REQUEST_GRANTED");
+                .containsExactlyInAnyOrder(
+                        "", "ALLOCATION_REQUEST_GRANTED", "ALLOCATION_REQUEST_GRANTED");
         assertThat(placed.lines()).containsExactly(new OrderLine(wine, 2, PRICE));
         assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.CANCEL);
         assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
@@ -1159,7 +1157,10 @@ class ReleaseSaleIT {
                 .update();
 
         assertThat(request(sale, newGuest(), 1).code()).isEqualTo("ENTRY_NOT_FOUND");
-        assertThat(guests.get(1).get("/api/sales/" + sale + "/allocation-requests/me").number("quantity"))
+        assertThat(
+                        guests.get(1)
+                                .get("/api/sales/" + sale + "/allocation-requests/me")
+                                .number("quantity"))
                 .isZero();
         assertThat(requests(sale).at("/content").valueStream())
                 .extracting(it -> it.get("customerId").asString(), it -> it.get("quantity").asInt())
@@ -1364,9 +1365,7 @@ class ReleaseSaleIT {
                     .isEqualTo("SALE_NOT_FOUND");
         }
         for (var what : List.of("open", "close", "pause", "resume")) {
-            assertThat(merchant.command(nowhere, what).code())
-                    .as(what)
-                    .isEqualTo("SALE_NOT_FOUND");
+            assertThat(merchant.command(nowhere, what).code()).as(what).isEqualTo("SALE_NOT_FOUND");
         }
     }
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The body of a request for a sale. By default it has ten units and is open for an hour from
-/// now on.
+/// The body of a request for a sale. By default it has ten units and is open for an hour from now
+/// on.
 final class SalePlanJson {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

@@ -452,7 +452,10 @@ class SettingsIT {
         assertThat(shop.order("," + invented).invalidField()).isEqualTo("termsVersion");
         assertThat(
                         shop.customer
-                                .post(shop.paymentRequested(), "payment-sessions", "{" + invented + "}")
+                                .post(
+                                        shop.paymentRequested(),
+                                        "payment-sessions",
+                                        "{" + invented + "}")
                                 .invalidField())
                 .isEqualTo("termsVersion");
     }

@@ -90,7 +90,11 @@ class DataLossGateIT {
                                         "{\"method\":\"CARD\",\"token\":\"tok_ok\"}"),
                                 shop.customer.post(sale + "/entries", one),
                                 shop.admin.post(
-                                        sale + "/allocation-requests/" + UUID.randomUUID() + "/grant", one),
+                                        sale
+                                                + "/allocation-requests/"
+                                                + UUID.randomUUID()
+                                                + "/grant",
+                                        one),
                                 shop.admin.post(
                                         sale + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))

@@ -56,7 +56,11 @@ class HolidayIT {
                                 shop.customer.withKey("a key").post("/api/orders", ORDER),
                                 shop.customer.post(sale + "/entries", one),
                                 shop.admin.post(
-                                        sale + "/allocation-requests/" + UUID.randomUUID() + "/grant", one),
+                                        sale
+                                                + "/allocation-requests/"
+                                                + UUID.randomUUID()
+                                                + "/grant",
+                                        one),
                                 shop.admin.post(
                                         sale + "/allocations/grants",
                                         "{\"email\":\"a@b.c\",\"quantity\":1}")))
@@ -65,7 +69,8 @@ class HolidayIT {
                     assertThat(answer.text("until")).isEqualTo(tomorrow.toString());
                     assertThat(answer.text("/message/ko")).isEqualTo("설 연휴");
                 });
-        assertThat(shop.admin.put(sale + "/allocation-requests/me", one).code()).isEqualTo("SHOP_ON_HOLIDAY");
+        assertThat(shop.admin.put(sale + "/allocation-requests/me", one).code())
+                .isEqualTo("SHOP_ON_HOLIDAY");
 
         shop.admin.delete("/api/holiday").expect(204);
         shop.customer.withKey("a key").post("/api/orders", ORDER).expect(202);

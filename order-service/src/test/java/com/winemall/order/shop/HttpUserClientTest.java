@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.clients.Instances;
 import com.winemall.starter.clients.ServiceClientFactory;
-import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
+import com.winemall.starter.clients.api.DirectoryApi.UserFilter;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.test.ScriptedServer;
@@ -26,7 +26,9 @@ class HttpUserClientTest {
     private final HttpUserClient users =
             new HttpUserClient(
                     new ServiceClientFactory(
-                            _ -> Instances.valueOf(userService.url()), "key", RestClient.builder()));
+                            _ -> Instances.valueOf(userService.url()),
+                            "key",
+                            RestClient.builder()));
 
     @Test
     void a_long_list_is_asked_for_in_parts_with_the_token_of_the_operator() {
@@ -69,9 +71,7 @@ class HttpUserClientTest {
                 """
                         .formatted(id));
 
-        assertThat(
-                        users.matching(
-                                new UserFilter(null, Only.UNCLAIMED, true, 1, null), "Bearer x"))
+        assertThat(users.matching(new UserFilter(null, Only.UNCLAIMED, true, 1, null), "Bearer x"))
                 .isEqualTo(new UserDirectoryClient.Matches(List.of(id), 7));
         assertThat(users.accounts(List.of(id), "Bearer x"))
                 .containsExactly(
@@ -86,8 +86,7 @@ class HttpUserClientTest {
         userService.answer("GET /api/users/" + id, 500, "{}");
 
         assertThat(users.withId(id, "Bearer x")).isEmpty();
-        assertThatThrownBy(() -> users.withId(id, "Bearer x"))
-                .isInstanceOf(ProblemException.class);
+        assertThatThrownBy(() -> users.withId(id, "Bearer x")).isInstanceOf(ProblemException.class);
     }
 
     @Test

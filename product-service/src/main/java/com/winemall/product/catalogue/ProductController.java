@@ -140,7 +140,9 @@ class ProductController {
     Product one(@PathVariable UUID id, @Nullable Caller caller, HttpServletRequest request) {
         var product = found(new ProductId(id));
         boolean isForStaff =
-                caller != null && caller.isStaff() && request.getHeader(MicroCacheRequest.HEADER) == null;
+                caller != null
+                        && caller.isStaff()
+                        && request.getHeader(MicroCacheRequest.HEADER) == null;
         if (product.wine().status() == WineStatus.DRAFT
                 && !isForStaff
                 && !usage.disclose(product.id())) {

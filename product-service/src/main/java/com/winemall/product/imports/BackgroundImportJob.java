@@ -33,9 +33,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Keeps the imports that run in the background, and is the polling job that stores, publishes and undoes
-/// them in batches. The transaction that handles a batch also marks it as handled, so work that is
-/// interrupted goes on with the next batch, on any instance.
+/// Keeps the imports that run in the background, and is the polling job that stores, publishes and
+/// undoes them in batches. The transaction that handles a batch also marks it as handled, so work
+/// that is interrupted goes on with the next batch, on any instance.
 @Repository
 class BackgroundImportJob implements PollingJob {
 
@@ -53,9 +53,9 @@ class BackgroundImportJob implements PollingJob {
              where d.import_id = product_import.id) as incomplete
             """;
 
-    /// The polling job holds this advisory lock while it stores a batch. PostgreSQL then grants the lock
-    /// to a waiting cancellation, which therefore runs before the next batch. With a row lock, the
-    /// polling job could lock the row again before the cancellation does.
+    /// The polling job holds this advisory lock while it stores a batch. PostgreSQL then grants the
+    /// lock to a waiting cancellation, which therefore runs before the next batch. With a row lock,
+    /// the polling job could lock the row again before the cancellation does.
     private static final String BATCH_LOCK = "hashtext('batch of an import')";
 
     private final ImportedWineRepository imported;

@@ -47,8 +47,8 @@ class ImportWriter {
                     ProductSheet.STATUS,
                     ProductSheet.FOR_SALE);
 
-    /// For imports with more steps than this, a polling job writes the search terms later, because they
-    /// take much longer than the wines.
+    /// For imports with more steps than this, a polling job writes the search terms later, because
+    /// they take much longer than the wines.
     private static final int SMALL_IMPORT_MAX = 100;
 
     private final ProductRowRepository rows;

@@ -135,8 +135,8 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
                 .log("supplier call failed");
     }
 
-    /// Marks the request as failed. The stock manager gets an email, and operators get a dead letter
-    /// with which they can open the request again.
+    /// Marks the request as failed. The stock manager gets an email, and operators get a dead
+    /// letter with which they can open the request again.
     private void fail(Replenishment request, String reason) {
         transaction.executeWithoutResult(_ -> {
             // The stock is locked before the request, in the same order as when a delivery is

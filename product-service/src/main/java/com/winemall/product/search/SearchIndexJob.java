@@ -34,8 +34,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes the texts and terms by which products are searched and sorted. A polling job catches up on
-/// products that a migration, a large import or a changed term has left without them.
+/// Writes the texts and terms by which products are searched and sorted. A polling job catches up
+/// on products that a migration, a large import or a changed term has left without them.
 @Component
 class SearchIndexJob implements PollingJob {
 

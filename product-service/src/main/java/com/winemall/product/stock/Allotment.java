@@ -75,9 +75,9 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     ///   open; they are not in `quantity`
     /// @param writtenOff the number of units that were written off while it was open; they are not
     ///   in `quantity`
-    /// @param writtenOffElsewhere further units that were written off when the POS had just
-    ///   taken the sale's rest, and were taken from other claims instead. The sale no longer counts
-    ///   on them, so it gives up as many of the units that come back to it
+    /// @param writtenOffElsewhere further units that were written off when the POS had just taken
+    ///   the sale's rest, and were taken from other claims instead. The sale no longer counts on
+    ///   them, so it gives up as many of the units that come back to it
     /// @param taken the number of units that were sold at the POS; they are not in `quantity`
     /// @param restored how many of those have come back; they count as newly granted, so that
     ///   `taken` never falls

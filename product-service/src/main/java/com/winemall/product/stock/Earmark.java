@@ -31,8 +31,8 @@ public record Earmark(
                 saleId, productId, commandId, version, wanted, Math.addExact(units, more), behind);
     }
 
-    /// Returns the earmark after these units were sold at the POS. A sale that had all its
-    /// units wants fewer from now on, because it would not open with one missing.
+    /// Returns the earmark after these units were sold at the POS. A sale that had all its units
+    /// wants fewer from now on, because it would not open with one missing.
     Earmark without(int sold) {
         int left = units - sold;
         int stillWanted = missing() > 0 ? wanted : Math.min(wanted, Math.max(1, left));

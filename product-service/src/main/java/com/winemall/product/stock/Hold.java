@@ -1,12 +1,12 @@
 package com.winemall.product.stock;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import java.time.Duration;
 import java.time.Instant;

@@ -26,8 +26,7 @@ public record PosSaleSources(
     PosSaleSources withOffers(OfferItemRepository items) {
         var offers =
                 sales.stream()
-                        .map(it ->
-                                new FromSale(items.offerOf(it.saleId), it.quantity, it.promised))
+                        .map(it -> new FromSale(items.offerOf(it.saleId), it.quantity, it.promised))
                         .toList();
         return new PosSaleSources(free, offers, unpaidOrders, paidOrders, unknown);
     }

@@ -1,8 +1,8 @@
 package com.winemall.product.stock;
 
 import com.winemall.audit.order.RestoreStock;
-import com.winemall.contracts.OrderId;
 import com.winemall.contracts.AdjustedLine;
+import com.winemall.contracts.OrderId;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.Set;

@@ -152,8 +152,8 @@ final class SaleStock {
 
     /// Raises the units that an open allotment has given up to these totals, as far as no order has
     /// them. Units are written off before the backorders are filled, so that no order gets them.
-    /// Those that the POS has just taken are written off at the cost of the weakest claims, as
-    /// if the POS had come second (ADR 88).
+    /// Those that the POS has just taken are written off at the cost of the weakest claims, as if
+    /// the POS had come second (ADR 88).
     private void shrink(SaleId saleId, int givenBack, int writtenOff, @Nullable String reason) {
         var open = allotments.open(saleId);
         if (open == null) {

@@ -2,19 +2,19 @@ package com.winemall.product.stock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.StockCommand;
 import com.winemall.contracts.product.StockCommand.AdjustHold;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.StockReply;
-import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.HoldAdjusted;
+import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.product.stock.StockMovement.Kind;
 import java.time.Duration;
 import java.time.Instant;

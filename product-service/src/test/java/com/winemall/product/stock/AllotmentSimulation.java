@@ -28,9 +28,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Sales, ordinary orders and backorders compete for a few bottles. Commands are repeated,
-/// late, or arrive after their compensation. [StockBatch] has to give the same answers as the
-/// simple model [NaiveStock]. `-Dwinemall.simulation.seeds=100000` tries more seeds,
+/// Sales, ordinary orders and backorders compete for a few bottles. Commands are repeated, late, or
+/// arrive after their compensation. [StockBatch] has to give the same answers as the simple model
+/// [NaiveStock]. `-Dwinemall.simulation.seeds=100000` tries more seeds,
 /// `-Dwinemall.simulation.first=…` others.
 class AllotmentSimulation {
 

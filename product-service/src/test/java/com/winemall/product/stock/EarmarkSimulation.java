@@ -22,9 +22,8 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Sales are planned, changed, opened, enlarged, reduced and ended while customers place orders
-/// and backorders for the same few bottles. The sales' commands are repeated and overtake each
-/// other.
+/// Sales are planned, changed, opened, enlarged, reduced and ended while customers place orders and
+/// backorders for the same few bottles. The sales' commands are repeated and overtake each other.
 class EarmarkSimulation {
 
     private static final long SEEDS = Long.getLong("winemall.simulation.seeds", 500);

@@ -16,8 +16,8 @@ import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.product.StockCommand;
-import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.AdjustHold;
+import com.winemall.contracts.product.StockCommand.CommitStock;
 import com.winemall.contracts.product.StockCommand.ReleaseStock;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.product.StockCommand.ReturnStock;
@@ -246,8 +246,7 @@ final class NaiveStock {
         while (sale.givenBack < command.givenBack() && rest(sale) > 0) {
             sale.givenBack++;
         }
-        return new AllotmentReduced(
-                command.commandId(), sale.id, sale.givenBack + sale.writtenOff);
+        return new AllotmentReduced(command.commandId(), sale.id, sale.givenBack + sale.writtenOff);
     }
 
     private void writeOff(Sale sale, int inAll) {

@@ -2,11 +2,11 @@ package com.winemall.product.stock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
 import com.winemall.contracts.product.StockCommand;

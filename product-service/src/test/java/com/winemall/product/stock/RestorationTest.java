@@ -3,11 +3,11 @@ package com.winemall.product.stock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.audit.order.RestoreStock;
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.product.StockCommand;
 import java.time.Instant;

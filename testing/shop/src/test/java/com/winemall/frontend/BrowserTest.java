@@ -53,7 +53,9 @@ abstract class BrowserTest {
 
     @AfterEach
     void the_requests_follow_the_description_of_the_api() {
-        assertThat(openApi.takeViolations()).as("differences from docs/reference/openapi.yaml").isEmpty();
+        assertThat(openApi.takeViolations())
+                .as("differences from docs/reference/openapi.yaml")
+                .isEmpty();
     }
 
     /// Opens a page, which shows the present state of the shop and not a cached one.
@@ -72,8 +74,8 @@ abstract class BrowserTest {
     /// Gives the browser the access token and the stored values of a login, and ends on an empty
     /// document. The pages are in English unless the test has chosen another language.
     ///
-    /// The browser gets no refresh token, so a test calls [#refreshAccessToken] after it has advanced the
-    /// clock by minutes.
+    /// The browser gets no refresh token, so a test calls [#refreshAccessToken] after it has
+    /// advanced the clock by minutes.
     void logIn(Login login) {
         refreshAccessToken(login);
         // Only a document of the shop's origin can write to its storage.

@@ -216,7 +216,9 @@ class ConsoleIT extends ConsoleTest {
         // The log of admissions is published when the release has returned its bottles.
         eventually()
                 .until(() -> merchant.login().get(release.path() + "/admissions").status() == 200);
-        buyer.login().put(release.path() + "/allocation-requests/me", Map.of("quantity", 3)).expect(200);
+        buyer.login()
+                .put(release.path() + "/allocation-requests/me", Map.of("quantity", 3))
+                .expect(200);
         return release;
     }
 
@@ -871,7 +873,8 @@ class ConsoleIT extends ConsoleTest {
         confirm();
 
         assertThat(page.getByText("1 order cancelled, 2 customers notified.")).isVisible();
-        assertThat(merchant.read(release.path()).get("cancellationMessage").asString()).isEqualTo("Corked.");
+        assertThat(merchant.read(release.path()).get("cancellationMessage").asString())
+                .isEqualTo("Corked.");
     }
 
     @Test
@@ -927,7 +930,8 @@ class ConsoleIT extends ConsoleTest {
         dialog().getByLabel("Bottles").fill("2");
         confirm();
 
-        var request = customer.login().get(release.path() + "/allocation-requests/me").expect(200).body();
+        var request =
+                customer.login().get(release.path() + "/allocation-requests/me").expect(200).body();
         assertThat(request.get("granted").asInt()).isEqualTo(2);
         assertThat(link(numberOf(new Order(customer, request.get("orderId").asString()))).first())
                 .isVisible();

@@ -212,8 +212,7 @@ class CrawlersIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"/products/1", "/products/countries", "/products/a%20b", "/sales/none"})
+    @ValueSource(strings = {"/products/1", "/products/countries", "/products/a%20b", "/sales/none"})
     void an_unknown_wine_or_release_is_a_page_with_status_404(String path) {
         var page = answer(path, 404);
 

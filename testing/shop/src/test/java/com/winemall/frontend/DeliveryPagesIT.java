@@ -509,8 +509,7 @@ class DeliveryPagesIT extends ShoppingTest {
     /// Like [#paid], with a coupon for 50,000 won whose minimum one bottle would not reach.
     private Order paidWithCoupon() {
         var coupon = giveCoupon(customer, 300_000);
-        return customer.order(addWine(2), 2, Map.of("fulfilment", HOME, "promoCode", coupon))
-                .pay();
+        return customer.order(addWine(2), 2, Map.of("fulfilment", HOME, "promoCode", coupon)).pay();
     }
 
     /// Delivery within Korea costs 3,000 won. To Jeju, one bottle costs 6,000 and more cost 12,000.

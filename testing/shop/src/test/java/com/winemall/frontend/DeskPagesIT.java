@@ -95,7 +95,8 @@ class DeskPagesIT extends ConsoleTest {
         alter(
                 "/api/customers/[^/]+/participations",
                 participations ->
-                        participations.findParents("lastSoldAt")
+                        participations
+                                .findParents("lastSoldAt")
                                 .forEach(attempt ->
                                         ((ObjectNode) attempt)
                                                 .putPOJO(

@@ -156,7 +156,9 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     void a_member_of_the_cellar_is_told_to_leave_an_own_order_to_a_colleague() {
         var clerk = newStaff("CELLAR");
         var order = unpaidOrder(shop.shopper(clerk.email(), clerk.password()));
-        clerk.put(order.path() + "/payment-method", Map.of("method", "TRANSFER", "fulfilment", PICKUP))
+        clerk.put(
+                        order.path() + "/payment-method",
+                        Map.of("method", "TRANSFER", "fulfilment", PICKUP))
                 .expect(200);
         logIn(clerk);
 
@@ -465,7 +467,9 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         var order = unpaidOrder(shop.newShopper());
         order.customer()
                 .login()
-                .put(order.path() + "/payment-method", Map.of("method", method, "fulfilment", PICKUP))
+                .put(
+                        order.path() + "/payment-method",
+                        Map.of("method", method, "fulfilment", PICKUP))
                 .expect(200);
         return order;
     }

@@ -203,7 +203,9 @@ class PicturesIT extends ConsoleTest {
         var today = LocalDate.ofInstant(shop.now(), SHOP_ZONE);
         var first = today.minusDays(ORDERS_PER_DAY.size() - 1);
 
-        openConsole("/console/reports/sales?from=%s&until=%s".formatted(first, today.minusDays(1)), 810);
+        openConsole(
+                "/console/reports/sales?from=%s&until=%s".formatted(first, today.minusDays(1)),
+                810);
 
         assertThat(heading("By wine")).isVisible();
         save("console-sales");
@@ -308,8 +310,7 @@ class PicturesIT extends ConsoleTest {
     @Test
     @Order(11)
     void stock_rollback() {
-        var order =
-                newCustomer("Sora").order(sample("Talbot"), 1, Map.of("promoCode", "MISTYPED"));
+        var order = newCustomer("Sora").order(sample("Talbot"), 1, Map.of("promoCode", "MISTYPED"));
 
         openConsole("/console/orders/" + order.awaitStatus("CANCELLED").id(), 1400);
 

@@ -84,8 +84,7 @@ class PossibleOrdersIT extends ShoppingTest {
             var order = possible.order();
             go("/orders/" + id, id);
             // In a rush the saga starts later, so the page asks for no timeline.
-            boolean isInRush =
-                    order.containsKey("saleId") && "PENDING".equals(order.get("status"));
+            boolean isInRush = order.containsKey("saleId") && "PENDING".equals(order.get("status"));
             assertThat(page.locator(".timeline li").nth(isInRush ? 0 : 3)).isVisible();
             assertThat(page.locator(".status-panel > h2")).not().isEmpty();
             assertComplete();

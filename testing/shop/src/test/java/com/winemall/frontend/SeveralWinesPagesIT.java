@@ -93,7 +93,9 @@ class SeveralWinesPagesIT extends ShoppingTest {
         assertThat(entry.get("acceptsFewer").asBoolean()).isTrue();
         assertThat(wine(2)).containsText("1st on the waitlist");
         page.waitForRequest(
-                request -> request.url().endsWith("/allocation-requests/me?productId=" + wines.get(5).id()),
+                request ->
+                        request.url()
+                                .endsWith("/allocation-requests/me?productId=" + wines.get(5).id()),
                 () -> page.getByText("Would you like more bottles?").click());
 
         link("View order").first().click();

@@ -102,10 +102,7 @@ public final class Shop implements AutoCloseable {
     /// sign-up would hash a password.
     private List<Shopper> newShoppers(Map<String, ?> wanted) {
         return new MallClient(programs.address("user-service"))
-                        .post("/local/users", merchant.login().token(), wanted)
-                        .expect(201)
-                        .list()
-                        .stream()
+                .post("/local/users", merchant.login().token(), wanted).expect(201).list().stream()
                         .map(user ->
                                 new Login(
                                         gateway,

@@ -565,8 +565,8 @@ final class MerchantLaws {
         }
     }
 
-    /// What an email calls refunded and what it calls withheld must both have been paid for the goods
-    /// that it is about.
+    /// What an email calls refunded and what it calls withheld must both have been paid for the
+    /// goods that it is about.
     private void whatIsWithheldWasKept(OrderNotes notes, OrderEvent.OrderRefunded email) {
         long withheld =
                 Objects.requireNonNullElse(email.repriced(), 0L)

@@ -104,8 +104,9 @@ final class Network {
         }
     }
 
-    /// Runs a transaction that is not redelivered: a request, a polling job, a response. The process may
-    /// crash before the commit, or after it and before sending; then the sweepers send the rest.
+    /// Runs a transaction that is not redelivered: a request, a polling job, a response. The
+    /// process may crash before the commit, or after it and before sending; then the sweepers send
+    /// the rest.
     void act(Supplier<SimulatedService.Following> action) {
         if (happens(4)) {
             tell("dies", "before it commits");

@@ -594,7 +594,9 @@ final class SaleWorld {
                         .map(it -> List.of(it.customerId(), it.getClass()))
                         .toList();
         noticesSeen = sale.notices().size();
-        require(Set.copyOf(emails).size() == emails.size(), "a customer got an email for each wine");
+        require(
+                Set.copyOf(emails).size() == emails.size(),
+                "a customer got an email for each wine");
         require(
                 sale.items().stream().map(it -> it.current().plan().endsAt()).distinct().count()
                         == 1,

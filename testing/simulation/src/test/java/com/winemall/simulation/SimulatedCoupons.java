@@ -1,10 +1,10 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.campaign.Discount;

@@ -61,8 +61,8 @@ import java.util.stream.Stream;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ReflectionUtils;
 
-/// The tables, polling jobs and leases of order-service, around the real [OrderBatch], [PaymentSteps] and
-/// [RefundSteps].
+/// The tables, polling jobs and leases of order-service, around the real [OrderBatch],
+/// [PaymentSteps] and [RefundSteps].
 final class SimulatedOrders implements SimulatedService {
 
     private final Network network;
@@ -461,7 +461,8 @@ final class SimulatedOrders implements SimulatedService {
                 .filter(event -> !(event instanceof OrderEvent.PaymentRequestRevised))
                 .forEach(event -> following.throughOutbox(orchestrator, event));
         batch.commands().forEach(command -> following.throughOutbox(stock, command));
-        batch.requestedPaymentSteps().forEach(it -> following.calling(() -> call(it, PaymentSteps::next)));
+        batch.requestedPaymentSteps()
+                .forEach(it -> following.calling(() -> call(it, PaymentSteps::next)));
         batch.refundCalls().forEach(refund -> following.calling(() -> call(refund)));
         return following;
     }

@@ -32,8 +32,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The tables and the polling job of one offer, around the real [LockedOffer] and [LockedShare]. They are
-/// in the database of the [SimulatedOrders].
+/// The tables and the polling job of one offer, around the real [LockedOffer] and [LockedShare].
+/// They are in the database of the [SimulatedOrders].
 final class SimulatedSale implements SimulatedService {
 
     /// Small pages give each step of a ballot several transactions.

@@ -1,8 +1,8 @@
 package com.winemall.simulation;
 
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;

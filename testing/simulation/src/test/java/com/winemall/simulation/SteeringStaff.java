@@ -208,7 +208,8 @@ record SteeringStaff(
     }
 
     private SalePlan changed(SalePlan it, int term, int by) {
-        var window = it.paymentWindow() == null ? orders.unattendedPaymentWindow() : it.paymentWindow();
+        var window =
+                it.paymentWindow() == null ? orders.unattendedPaymentWindow() : it.paymentWindow();
         var ballot = BallotTerms.of(sale.offer());
         var end = it.endsAt().plusSeconds(by * 15L);
         return new SalePlan(

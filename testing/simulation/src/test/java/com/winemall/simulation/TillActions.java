@@ -128,8 +128,8 @@ final class TillActions {
         report(shop, shop.stock.correct(wine.id(), counted - shop.inBooks(wine)));
     }
 
-    /// An allocation lowers the share of an order that has lost its bottles at its polling job's next
-    /// turn. [SaleWorld] has the customers who order again before that.
+    /// An allocation lowers the share of an order that has lost its bottles at its polling job's
+    /// next turn. [SaleWorld] has the customers who order again before that.
     private static void report(SimulatedShop shop, SimulatedService.Following change) {
         shop.run(change);
         shop.goTo(shop.now().plusSeconds(10));

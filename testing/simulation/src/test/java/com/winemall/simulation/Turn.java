@@ -48,7 +48,9 @@ record Turn(
     }
 
     WithdrawalReason aReason() {
-        return chance(50) ? WithdrawalReason.CHANGED_MIND : oneOf(List.of(WithdrawalReason.values()));
+        return chance(50)
+                ? WithdrawalReason.CHANGED_MIND
+                : oneOf(List.of(WithdrawalReason.values()));
     }
 
     /// Chooses all of the bottles now and then, and mostly some of one wine.

@@ -31,8 +31,10 @@ final class TwinHistory {
                 .anyMatch(it -> !it.getKey().kept.equals(it.getValue().kept()))) {
             handOver(box.place());
             ends.forEach((copy, end) -> {
-                refundOneByOne(copy, end.missing().minus(copy.takenOutByShop), WithdrawalReason.FAULTY);
-                refundOneByOne(copy, copy.wanted().minus(end.wanted()), WithdrawalReason.CHANGED_MIND);
+                refundOneByOne(
+                        copy, end.missing().minus(copy.takenOutByShop), WithdrawalReason.FAULTY);
+                refundOneByOne(
+                        copy, copy.wanted().minus(end.wanted()), WithdrawalReason.CHANGED_MIND);
             });
         }
     }

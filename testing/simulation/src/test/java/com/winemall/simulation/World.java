@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
-import static com.winemall.simulation.SimulatedStock.SALE;
 import static com.winemall.simulation.SimulatedStock.PRICE;
+import static com.winemall.simulation.SimulatedStock.SALE;
 import static com.winemall.simulation.SimulatedStock.WINE;
 
 import com.winemall.contracts.CancelReason;

@@ -36,9 +36,9 @@ public final class TestClock extends Clock {
         return RUNNING.instant();
     }
 
-    /// Lets time pass. Each scheduled task of a service with a [RunningClock] then runs once if its interval
-    /// has passed, and this method waits for those runs. It does not wait for what they start, such
-    /// as messages and calls to providers.
+    /// Lets time pass. Each scheduled task of a service with a [RunningClock] then runs once if its
+    /// interval has passed, and this method waits for those runs. It does not wait for what they
+    /// start, such as messages and calls to providers.
     ///
     /// @throws IllegalArgumentException if [#RUNNING] would go back, which no other test expects
     public void advance(Duration by) {

@@ -44,8 +44,8 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
         super.shutdown();
     }
 
-    /// Runs the tasks whose interval is not longer than the time that has passed, or has ended
-    /// with it. A task that fails is logged, as it is at its usual runs.
+    /// Runs the tasks whose interval is not longer than the time that has passed, or has ended with
+    /// it. A task that fails is logged, as it is at its usual runs.
     void runDueTasks(Duration passed) {
         if (!isRunning()) {
             return;

@@ -3,8 +3,8 @@ package com.winemall.wholeshop;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/// Kills the servers and the process of all services during orders, payments and a sale.
-/// `.ci/run` runs the first two; the rush inherits the tag `nightly`.
+/// Kills the servers and the process of all services during orders, payments and a sale. `.ci/run`
+/// runs the first two; the rush inherits the tag `nightly`.
 @Tag(OpenMall.ONE_PROCESS)
 class AllInOneKillIT {
 

@@ -8,9 +8,9 @@ import static com.winemall.wholeshop.OpenMall.SHOP_URL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.winemall.frontend.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.OfferClient;
-import com.winemall.frontend.Chromium;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -5,10 +5,10 @@ import static com.winemall.wholeshop.OpenMall.eventually;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.winemall.frontend.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MailboxClient;
 import com.winemall.local.client.OfferClient;
-import com.winemall.frontend.Chromium;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

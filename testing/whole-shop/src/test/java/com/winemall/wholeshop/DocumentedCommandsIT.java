@@ -102,14 +102,17 @@ class DocumentedCommandsIT {
 
     private List<String> statusesOf(String call) throws IOException {
         var command = call.replace("<service>", "order-service");
-        var output = bash(blocks("operations/runbook.md", "sh").getFirst() + CURL_WITH_STATUS + command);
+        var output =
+                bash(blocks("operations/runbook.md", "sh").getFirst() + CURL_WITH_STATUS + command);
         assertThat(output).contains("HTTP");
         return find("HTTP (\\d+)", output);
     }
 
     /// Leaves out the definitions of `ask` and `post`, and pipelines, which hide their answers.
     private static Stream<String> callsOfTheRunbook() throws IOException {
-        return Stream.concat(commands("operations/runbook.md"), inlineCode("operations/runbook.md").stream())
+        return Stream.concat(
+                        commands("operations/runbook.md"),
+                        inlineCode("operations/runbook.md").stream())
                 .filter(line -> line.matches("(ask|post|curl) [^|]+"))
                 .distinct();
     }
@@ -125,7 +128,8 @@ class DocumentedCommandsIT {
     }
 
     static Stream<String> statementsOfTheRunbook() throws IOException {
-        return blocks("operations/runbook.md", "sql").stream().filter(it -> !it.startsWith("create database"));
+        return blocks("operations/runbook.md", "sql").stream()
+                .filter(it -> !it.startsWith("create database"));
     }
 
     private static String newOrder() {

@@ -43,7 +43,10 @@ class EveryOperationIT {
     private final Random random = new Random(SEED);
     private final JsonNode document =
             JSON.valueToTree(
-                    new Yaml().<Object>load(Files.readString(Path.of("../../docs/reference/openapi.yaml"))));
+                    new Yaml()
+                            .<Object>load(
+                                    Files.readString(
+                                            Path.of("../../docs/reference/openapi.yaml"))));
     private final RandomValues values = new RandomValues(document, random);
 
     EveryOperationIT() throws IOException {}

@@ -354,11 +354,7 @@ class KafkaFaultsIT {
                         "endsAt",
                         now.plus(Duration.ofDays(3)).toString());
         var id =
-                mall.post("/api/sales", MALL.admin(), plan)
-                        .expect(201)
-                        .body()
-                        .get("id")
-                        .asString();
+                mall.post("/api/sales", MALL.admin(), plan).expect(201).body().get("id").asString();
         eventually()
                 .until(() ->
                         mall.get("/api/allocations/" + id, MALL.admin())
@@ -479,8 +475,8 @@ class KafkaFaultsIT {
                 customer.id());
     }
 
-    /// Checks that the customer has exactly these emails, and that they have arrived. Only a request
-    /// to pay may have been withdrawn, because the payment came first.
+    /// Checks that the customer has exactly these emails, and that they have arrived. Only a
+    /// request to pay may have been withdrawn, because the payment came first.
     private static void assertTold(Customer customer, String... kinds) {
         eventually(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)

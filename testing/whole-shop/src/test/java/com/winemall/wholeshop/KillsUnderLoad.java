@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /// Kills parts of the mall (SIGKILL) during 500 orders or 200 payments, and starts them again.
-/// Every order has to end as expected, the audit to hold, and no customer to get an email twice or a
-/// wrong charge.
+/// Every order has to end as expected, the audit to hold, and no customer to get an email twice or
+/// a wrong charge.
 ///
 /// Groups of parts are killed during orders, one group after the other, and the one process during
 /// payments. `-Dmall.all=true` also kills groups during payments, and each part alone. With several
@@ -215,8 +215,8 @@ abstract class KillsUnderLoad {
                 """);
     }
 
-    /// Orders whose customers got no email. An email that is IN_DOUBT does not count: its instance was
-    /// killed during the call to SES, which may have sent it.
+    /// Orders whose customers got no email. An email that is IN_DOUBT does not count: its instance
+    /// was killed during the call to SES, which may have sent it.
     private static Map<String, String> untold(Set<String> orders) {
         var told = emailsPerOrder(orders).keySet();
         Map<String, String> untold = new HashMap<>();

@@ -89,7 +89,9 @@ class ReleaseIT {
         post(sale + "/close", Map.of()).expect(200);
         var request =
                 eventually(TIMEOUT)
-                        .until(() -> own(sale + "/allocation-requests/me", first), it -> it.has("orderId"));
+                        .until(
+                                () -> own(sale + "/allocation-requests/me", first),
+                                it -> it.has("orderId"));
         assertThat(request.get("granted").asInt()).isEqualTo(1);
         var granted = payable(request);
         MALL.auditHolds();
@@ -131,8 +133,7 @@ class ReleaseIT {
                         start.toString(),
                         "endsAt",
                         start.plusSeconds(60).toString());
-        var sale =
-                "/api/sales/" + post("/api/sales", plan).expect(201).body().get("id").asString();
+        var sale = "/api/sales/" + post("/api/sales", plan).expect(201).body().get("id").asString();
         post(sale + "/open", Map.of()).expect(200);
         var customer = CustomerFactory.make(1, MALL.admin()).getFirst();
         var order = payable(enter(sale, customer).expect(201).body());

@@ -95,8 +95,7 @@ final class ShopCalls {
     }
 
     Answer entryIn(String sale, Customer customer) {
-        return client.get("/api/sales/" + sale + "/entries/me", customer.accessToken())
-                .expect(200);
+        return client.get("/api/sales/" + sale + "/entries/me", customer.accessToken()).expect(200);
     }
 
     /// Returns the order of an admitted entry when it can be paid.

@@ -13,10 +13,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.sun.net.httpserver.HttpServer;
+import com.winemall.frontend.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.MallClient;
-import com.winemall.frontend.Chromium;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -122,7 +122,9 @@ final class UnfinishedWork {
         var order = shop.order(customer, wine, 1, Map.of("fulfilment", ShopCalls.DELIVERY));
         var chosen =
                 client.put(
-                        order + "/payment-method", customer.accessToken(), Map.of("method", "TRANSFER"));
+                        order + "/payment-method",
+                        customer.accessToken(),
+                        Map.of("method", "TRANSFER"));
         long total = chosen.expect(200).body().get("total").asLong();
         recordTransfer(order, total / 2);
         return () -> {
@@ -138,7 +140,8 @@ final class UnfinishedWork {
         var settings = shop.get("/api/settings").get("settings");
         var methods = (ObjectNode) settings.get("paymentMethods");
         var offered = methods.putArray("offered");
-        Stream.of("PROVIDER", "TRANSFER").forEach(method -> offered.addObject().put("method", method));
+        Stream.of("PROVIDER", "TRANSFER")
+                .forEach(method -> offered.addObject().put("method", method));
         methods.putObject("account")
                 .put("bank", "Example Bank")
                 .put("number", "000-000-000000")

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.options.LoadState;
+import com.winemall.frontend.Chromium;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.CustomerFactory;
 import com.winemall.local.client.OfferClient;
-import com.winemall.frontend.Chromium;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -299,7 +299,8 @@ class YearOfOrdersIT {
         try {
             return user.matches()
                             && !YearOfOrders.exists(
-                                    "users", "user_account where id = '%s'".formatted(user.group(1)))
+                                    "users",
+                                    "user_account where id = '%s'".formatted(user.group(1)))
                     ? 404
                     : 200;
         } catch (SQLException e) {

@@ -5,14 +5,14 @@ import com.winemall.tokens.Role;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.ConfirmEmailHandler;
-import com.winemall.user.users.MarketingChoice;
+import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.users.EmailAddress;
 import com.winemall.user.users.EmailTakenException;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.MarketingChoice;
 import com.winemall.user.users.NewUser;
 import com.winemall.user.users.RegisterUsersHandler;
-import com.winemall.user.password.PasswordHasher;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 

@@ -16,25 +16,25 @@ import com.winemall.tokens.Role;
 import com.winemall.user.account.UpdateProfileHandler.UpdateProfile;
 import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.ConfirmEmailHandler;
+import com.winemall.user.password.PasswordHasher;
+import com.winemall.user.password.PasswordLength;
+import com.winemall.user.session.LoginHistoryRepository;
+import com.winemall.user.session.SessionRepository;
 import com.winemall.user.users.AccountDeletedException;
-import com.winemall.user.users.MarketingChoice;
 import com.winemall.user.users.DeleteAccountHandler;
 import com.winemall.user.users.EmailAddress;
 import com.winemall.user.users.EmailTakenException;
-import com.winemall.user.users.ValidEmailAddress;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserNotFoundException;
-import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.MarketingChoice;
 import com.winemall.user.users.NewUser;
 import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.users.PersonName;
 import com.winemall.user.users.Reauthentication;
 import com.winemall.user.users.RegisterUsersHandler;
 import com.winemall.user.users.ShopLanguage;
-import com.winemall.user.password.PasswordHasher;
-import com.winemall.user.password.PasswordLength;
-import com.winemall.user.session.LoginHistoryRepository;
-import com.winemall.user.session.SessionRepository;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserNotFoundException;
+import com.winemall.user.users.UserRepository;
+import com.winemall.user.users.ValidEmailAddress;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -174,8 +174,7 @@ class UserController {
         consents.decide(user, marketing, MarketingChoice.Source.SIGN_UP);
         confirmEmail.request(user, wanted.email());
         log.atInfo().addKeyValue("customerId", user.id()).log("user registered");
-        return ResponseEntity.created(URI.create("/api/users/" + user.id()))
-                .body(user.profile());
+        return ResponseEntity.created(URI.create("/api/users/" + user.id())).body(user.profile());
     }
 
     @Operation(
@@ -202,8 +201,7 @@ class UserController {
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/logins")
     List<LoginHistoryRepository.Login> logins(Caller caller, @AuthenticationPrincipal Jwt token) {
-        var user =
-                users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return loginHistory.of(
                 user.id(), user.role(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
     }
@@ -242,8 +240,8 @@ class UserController {
         }
     }
 
-    /// Users can read their own profile. Staff can read any, because they compare the name with
-    /// an identity document when they hand an order over.
+    /// Users can read their own profile. Staff can read any, because they compare the name with an
+    /// identity document when they hand an order over.
     ///
     /// @param id the user ID
     @Operation(

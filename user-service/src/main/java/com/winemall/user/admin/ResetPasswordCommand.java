@@ -20,8 +20,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// With `--winemall.reset-password=ADDRESS` the process prints a link that sets a new password for
-/// this user, removes the user's two-factor authentication, and ends. It needs the database only: an
-/// administrator gets in again even when no email is delivered.
+/// this user, removes the user's two-factor authentication, and ends. It needs the database only:
+/// an administrator gets in again even when no email is delivered.
 final class ResetPasswordCommand
         implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 

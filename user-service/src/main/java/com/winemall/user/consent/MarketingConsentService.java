@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Gives and withdraws the consent to marketing that article 50 of Korea's Network Act demands,
-/// and keeps its history. notification-service learns of each decision from the user's event, and
+/// Gives and withdraws the consent to marketing that article 50 of Korea's Network Act demands, and
+/// keeps its history. notification-service learns of each decision from the user's event, and
 /// confirms it by an email.
 @Component
 @Transactional
@@ -56,16 +56,15 @@ public class MarketingConsentService {
             throw new ProblemException(
                     UserProblem.UNDER_AGE, "Pass the age check before you agree to marketing");
         }
-        boolean isFirstRefusal =
-                !agreed && source != Source.SIGN_UP && user.marketing() == null;
+        boolean isFirstRefusal = !agreed && source != Source.SIGN_UP && user.marketing() == null;
         if (user.agreesToMarketing() == agreed && !isFirstRefusal) {
             return;
         }
         store(user, agreed, source);
     }
 
-    /// Ends the consent of a user whom the age check has found to be a minor. The user can
-    /// agree again only after passing the check.
+    /// Ends the consent of a user whom the age check has found to be a minor. The user can agree
+    /// again only after passing the check.
     public void excludeMinor(CustomerId id) {
         var user = users.findLockedById(id.value()).orElseThrow(AccountDeletedException::new);
         var before = user.marketing();

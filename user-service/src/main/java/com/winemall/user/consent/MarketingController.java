@@ -57,8 +57,7 @@ class MarketingController {
     @Transactional
     Profile decideOnMarketing(Caller caller, @Valid @RequestBody MarketingConsentChange body) {
         var user =
-                users.findLockedById(caller.id().value())
-                        .orElseThrow(AccountDeletedException::new);
+                users.findLockedById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         consents.decide(user, body.agreed(), Source.ACCOUNT);
         return user.profile();
     }
@@ -73,8 +72,7 @@ class MarketingController {
     @ProblemCodes("400 INVALID_LINK")
     @GetMapping(UNSUBSCRIBE)
     @ApiResponse(responseCode = "303", content = @Content)
-    ResponseEntity<Void> askToEndMarketing(
-            @RequestParam(required = false) @Nullable String token) {
+    ResponseEntity<Void> askToEndMarketing(@RequestParam(required = false) @Nullable String token) {
         return ResponseEntity.status(HttpStatus.SEE_OTHER)
                 .location(URI.create("/unsubscribe?token=" + wellFormed(token)))
                 .build();

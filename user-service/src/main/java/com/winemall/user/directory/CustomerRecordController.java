@@ -12,17 +12,17 @@ import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.group.CustomerGroupService;
+import com.winemall.user.session.RevocationRepository;
+import com.winemall.user.session.SessionRepository;
 import com.winemall.user.users.AccountBlock;
 import com.winemall.user.users.AccountDeletedException;
-import com.winemall.user.users.MarketingChoice;
 import com.winemall.user.users.ConsentStatement;
 import com.winemall.user.users.DeleteAccountHandler;
+import com.winemall.user.users.MarketingChoice;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserEventPublisher;
 import com.winemall.user.users.UserNotFoundException;
 import com.winemall.user.users.UserRepository;
-import com.winemall.user.session.RevocationRepository;
-import com.winemall.user.session.SessionRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -145,8 +145,7 @@ class CustomerRecordController {
                     UserProblem.ACCOUNT_OF_STAFF, "An administrator must revoke its role first");
         }
         if (user.block() == null) {
-            user.blockWith(
-                    new AccountBlock(clock.instant(), caller.name(), body.reason().strip()));
+            user.blockWith(new AccountBlock(clock.instant(), caller.name(), body.reason().strip()));
             revocations.revoke(user.id(), user.version());
             sessions.endAllBut(null, user.id());
             users.saveAndFlush(user);

@@ -1,7 +1,7 @@
 package com.winemall.user.directory;
 
-import com.winemall.starter.clients.api.UserLookupApi;
 import com.winemall.starter.clients.api.Profile;
+import com.winemall.starter.clients.api.UserLookupApi;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;

@@ -8,8 +8,8 @@ import com.winemall.user.consent.MarketingConsentService;
 import com.winemall.user.email.EmailTokenRepository.AskedBy;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
 import com.winemall.user.users.AccountDeletedException;
-import com.winemall.user.users.MarketingChoice.Source;
 import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.MarketingChoice.Source;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserEventPublisher;
 import com.winemall.user.users.UserRepository;
@@ -70,12 +70,7 @@ public class ClaimAccountHandler {
 
     private boolean requestEmail(User user, AskedBy askedBy, boolean toGroup) {
         var request =
-                tokens.create(
-                                user.id(),
-                                Purpose.CLAIM_ACCOUNT,
-                                user.email(),
-                                askedBy,
-                                () -> true)
+                tokens.create(user.id(), Purpose.CLAIM_ACCOUNT, user.email(), askedBy, () -> true)
                         .map(token ->
                                 new AccountClaimRequested(
                                         user.id(),
@@ -98,8 +93,8 @@ public class ClaimAccountHandler {
     }
 
     /// @param marketing the marketing consent, or null to keep the imported one
-    /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another user has confirmed
-    ///   the same mailbox
+    /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another user has confirmed the
+    ///   same mailbox
     void claimByLink(
             Secret token,
             String name,

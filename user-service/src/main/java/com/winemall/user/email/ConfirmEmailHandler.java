@@ -12,10 +12,10 @@ import com.winemall.user.users.EmailAddressLockRepository;
 import com.winemall.user.users.EmailTakenException;
 import com.winemall.user.users.FormerMailboxRepository;
 import com.winemall.user.users.FreshLoginRequiredException;
+import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserEventPublisher;
 import com.winemall.user.users.UserRepository;
-import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.users.VerifiedPassword;
 import java.time.Clock;
 import java.time.Instant;
@@ -72,10 +72,9 @@ public class ConfirmEmailHandler {
         requestIfFree(verifier.lock(verified), email);
     }
 
-    /// Lets a user without a password correct a mistyped address. Such a user cannot set a
-    /// password first, because that link would go to the wrong address. A fresh login at the
-    /// provider is required instead, because the owner of the new address can take over the
-    /// account.
+    /// Lets a user without a password correct a mistyped address. Such a user cannot set a password
+    /// first, because that link would go to the wrong address. A fresh login at the provider is
+    /// required instead, because the owner of the new address can take over the account.
     ///
     /// @param providerLogin when the caller came back from a provider, if the access token says so
     /// @return false if the user has a password or a confirmed address
@@ -146,8 +145,8 @@ public class ConfirmEmailHandler {
 
     /// Confirms the address of a link. Opening the link again does no harm.
     ///
-    /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another user has the address
-    ///   or has confirmed the same mailbox
+    /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another user has the address or
+    ///   has confirmed the same mailbox
     void confirm(Secret token) {
         var link = tokens.find(token, Purpose.CONFIRM_EMAIL).orElseThrow(InvalidLinkException::new);
         var user =

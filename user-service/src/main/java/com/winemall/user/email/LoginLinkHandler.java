@@ -3,10 +3,10 @@ package com.winemall.user.email;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
 import com.winemall.user.email.EmailTokenRepository.Purpose;
+import com.winemall.user.session.SessionRepository;
 import com.winemall.user.users.EmailAddress;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserRepository;
-import com.winemall.user.session.SessionRepository;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -82,8 +82,6 @@ public class LoginLinkHandler {
 
     private static boolean mayLogInByLink(User user) {
         return user.isGuest()
-                || (user.isUnclaimed()
-                        && !user.hasPassword()
-                        && user.role() == Role.CUSTOMER);
+                || (user.isUnclaimed() && !user.hasPassword() && user.role() == Role.CUSTOMER);
     }
 }

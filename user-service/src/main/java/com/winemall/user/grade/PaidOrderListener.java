@@ -1,14 +1,14 @@
 package com.winemall.user.grade;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
-import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.topic.Topics;
@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Keeps the grade of users up to date. A user is VIP while a single paid order has at least
-/// 100 bottles that were not cancelled, refunded or charged back. Bottles of several orders are not
+/// Keeps the grade of users up to date. A user is VIP while a single paid order has at least 100
+/// bottles that were not cancelled, refunded or charged back. Bottles of several orders are not
 /// added up.
 @Component
 public class PaidOrderListener extends BatchListener<OrderEvent> {
@@ -129,8 +129,7 @@ public class PaidOrderListener extends BatchListener<OrderEvent> {
 
     private void store(User user, OrderId order) {
         users.saveAndFlush(user);
-        events.publish(
-                new CustomerBecameVip(user.id(), user.version(), order, clock.instant()));
+        events.publish(new CustomerBecameVip(user.id(), user.version(), order, clock.instant()));
         log.atInfo()
                 .addKeyValue("customerId", user.id())
                 .addKeyValue("orderId", order)

@@ -5,10 +5,10 @@ import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import com.winemall.user.users.PersonName;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserEventPublisher;
 import com.winemall.user.users.UserRepository;
-import com.winemall.user.users.PersonName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,8 +56,8 @@ public class CustomerGroupService {
         return name.length() <= NAME_LENGTH_MAX && PersonName.Validator.isPrintable(name);
     }
 
-    /// Blocks changes of groups by other transactions until this one ends, so that no user joins
-    /// a group that is being deleted. Call it before locking users.
+    /// Blocks changes of groups by other transactions until this one ends, so that no user joins a
+    /// group that is being deleted. Call it before locking users.
     public void lock() {
         jdbc.sql("select pg_advisory_xact_lock(hashtext('customer groups'))").query(_ -> {});
     }

@@ -5,12 +5,12 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserEventPublisher;
-import com.winemall.user.users.UserRepository;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import com.winemall.user.token.AccessTokenIssuer;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,9 +69,7 @@ class IdentifiedPersonRepository implements RetentionPolicyProvider {
             if (wasMinor) {
                 events.publishChange(user);
             }
-            log.atInfo()
-                    .addKeyValue("customerId", user.id())
-                    .log("user identified as an adult");
+            log.atInfo().addKeyValue("customerId", user.id()).log("user identified as an adult");
         }
         return user;
     }

@@ -26,8 +26,7 @@ import org.springframework.web.client.RestClientException;
 /// Identity verification (본인인증) by PortOne: by phone or certificate, as the tax service demands.
 ///
 /// The id of a verification is the user's id without hyphens, followed by 8 more digits. So one
-/// user cannot use another user's verification. KCP allows ids of at most 40 letters and
-/// digits.
+/// user cannot use another user's verification. KCP allows ids of at most 40 letters and digits.
 @Component
 @ConditionalOnProperty(name = Providers.IDENTIFICATION, havingValue = "PORTONE")
 class PortOneAdultCheckClient implements AdultCheck {
@@ -72,7 +71,9 @@ class PortOneAdultCheckClient implements AdultCheck {
 
     private static String require(String setting, @Nullable String value) {
         return InvalidSettingException.require(
-                SETTINGS + setting, value, "Copy it from PortOne's console, see docs/operations/payments.md");
+                SETTINGS + setting,
+                value,
+                "Copy it from PortOne's console, see docs/operations/payments.md");
     }
 
     @Override

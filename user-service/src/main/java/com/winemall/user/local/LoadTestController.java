@@ -6,15 +6,15 @@ import com.winemall.settings.Languages;
 import com.winemall.settings.LocalMall;
 import com.winemall.starter.secret.Secret;
 import com.winemall.tokens.Role;
-import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.User;
-import com.winemall.user.users.NewUser;
-import com.winemall.user.users.RegisterUsersHandler;
-import com.winemall.user.users.ShopLanguage;
 import com.winemall.user.password.PasswordHasher;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.token.AccessTokenIssuer;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.NewUser;
+import com.winemall.user.users.RegisterUsersHandler;
+import com.winemall.user.users.ShopLanguage;
+import com.winemall.user.users.User;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -38,8 +38,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Creates thousands of users with logins for load tests. They share one random password, which
-/// is hashed once. The gateway has no route to it.
+/// Creates thousands of users with logins for load tests. They share one random password, which is
+/// hashed once. The gateway has no route to it.
 @RestController
 @Profile(LocalMall.PROFILE)
 class LoadTestController {

@@ -26,7 +26,8 @@ class AuthController {
     private final LoginHandler handler;
     private final SessionRepository sessions;
 
-    AuthController(TokenRefreshHandler refreshes, LoginHandler handler, SessionRepository sessions) {
+    AuthController(
+            TokenRefreshHandler refreshes, LoginHandler handler, SessionRepository sessions) {
         this.refreshes = refreshes;
         this.handler = handler;
         this.sessions = sessions;

@@ -3,14 +3,14 @@ package com.winemall.user.login;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
-import com.winemall.user.users.AccountBlockedException;
-import com.winemall.user.users.User;
-import com.winemall.user.users.PasswordVerifier;
-import com.winemall.user.twofactor.TwoFactorService;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.token.AccessTokenIssuer;
 import com.winemall.user.token.AccessTokenIssuer.AccessToken;
+import com.winemall.user.twofactor.TwoFactorService;
+import com.winemall.user.users.AccountBlockedException;
+import com.winemall.user.users.PasswordVerifier;
+import com.winemall.user.users.User;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
@@ -43,12 +43,12 @@ class LoginHandler {
     TokenPair login(Credentials credentials, String client) {
         var verified = verifier.verify(credentials.email(), credentials.password(), client);
         boolean hasShownCode =
-                credentials.code() != null
-                        && twoFactor.verify(verified.user(), credentials.code());
+                credentials.code() != null && twoFactor.verify(verified.user(), credentials.code());
         return transaction.execute(_ -> {
             var user = verifier.lock(verified);
             if (!hasShownCode) {
-                // This check needs the lock, because two-factor authentication may just have been set up.
+                // This check needs the lock, because two-factor authentication may just have been
+                // set up.
                 twoFactor.verify(user, null);
             }
             return tokens(user, open(user, null, "password"));

@@ -8,11 +8,6 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.UserProblem;
 import com.winemall.user.login.LoginHandler.TokenPair;
-import com.winemall.user.users.AccountBlockedException;
-import com.winemall.user.users.AccountDeletedException;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserEventPublisher;
-import com.winemall.user.users.UserRepository;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.PasskeyChallengeService;
@@ -20,8 +15,13 @@ import com.winemall.user.passkey.PasskeyRefusedException;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.passkey.PasskeyRepository.Passkey;
 import com.winemall.user.passkey.RelyingParty;
-import com.winemall.user.twofactor.TwoFactorService;
 import com.winemall.user.session.SessionRepository;
+import com.winemall.user.twofactor.TwoFactorService;
+import com.winemall.user.users.AccountBlockedException;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -87,8 +87,8 @@ class PasskeyHandler {
         });
     }
 
-    /// @param user the user, who has just reauthenticated with a password or, if passwordless,
-    ///   a provider
+    /// @param user the user, who has just reauthenticated with a password or, if passwordless, a
+    ///   provider
     /// @throws ProblemException `EMAIL_NOT_CONFIRMED`, `TOO_MANY_PASSKEYS`, or a refusal of the
     ///   code
     String challengeToAdd(User user, @Nullable Secret code) {
@@ -133,8 +133,8 @@ class PasskeyHandler {
         });
     }
 
-    /// The scope names what the user has shown, so a new password or enabling two-factor authentication makes an
-    /// open challenge worthless.
+    /// The scope names what the user has shown, so a new password or enabling two-factor
+    /// authentication makes an open challenge worthless.
     private static String scopeToAdd(User user, boolean withCode) {
         return "add " + user.id() + " " + withCode + " " + user.passwordHash();
     }

@@ -5,9 +5,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.secret.Sha256;
+import com.winemall.user.oidc.Identity;
 import com.winemall.user.users.AccountDeletionListener;
 import com.winemall.user.users.User;
-import com.winemall.user.oidc.Identity;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -17,9 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Links identities at providers to users. A link ends when the user's password changes,
-/// because a stranger may have made it, with a stolen password or by signing up with the user's
-/// address.
+/// Links identities at providers to users. A link ends when the user's password changes, because a
+/// stranger may have made it, with a stolen password or by signing up with the user's address.
 @Component
 class ProviderLinkRepository implements AccountDeletionListener {
 

@@ -7,14 +7,14 @@ import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
 import com.winemall.user.account.SignUpWithoutPasswordHandler;
 import com.winemall.user.login.LoginHandler.TokenPair;
+import com.winemall.user.oidc.Identity;
+import com.winemall.user.session.SessionRepository;
+import com.winemall.user.twofactor.TwoFactorService;
 import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.users.User;
 import com.winemall.user.users.UserRepository;
-import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.users.VerifiedPassword;
-import com.winemall.user.oidc.Identity;
-import com.winemall.user.twofactor.TwoFactorService;
-import com.winemall.user.session.SessionRepository;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,8 +72,8 @@ class ProviderLoginHandler {
     }
 
     /// Whether the identity seems to have an account, because it was linked before or its address
-    /// belongs to a user. Only a confirmed address is looked up; otherwise strangers could find
-    /// out who is a user.
+    /// belongs to a user. Only a confirmed address is looked up; otherwise strangers could find out
+    /// who is a user.
     boolean hasAccount(Identity identity) {
         return links.wasLinked(identity)
                 || confirmedKey(identity)
@@ -119,8 +119,8 @@ class ProviderLoginHandler {
         return tokens;
     }
 
-    /// Starts the login, but not for staff or users with two-factor authentication. A provider must not be
-    /// a way around two-factor authentication, or into the console.
+    /// Starts the login, but not for staff or users with two-factor authentication. A provider must
+    /// not be a way around two-factor authentication, or into the console.
     private TokenPair open(User user, Identity identity) {
         if (user.role() != Role.CUSTOMER || twoFactor.isOn(user.id())) {
             throw new ProblemException(

@@ -68,8 +68,8 @@ class SessionController {
     }
 
     /// Two tabs may refresh at once, and a response may be lost: neither ends the login. The
-    /// gateway collects these requests and sends them to [TokenRefreshBatchController], which answers
-    /// alike.
+    /// gateway collects these requests and sends them to [TokenRefreshBatchController], which
+    /// answers alike.
     @Operation(
             summary = "Refresh a browser session",
             description =
@@ -91,7 +91,9 @@ class SessionController {
             var key =
                     Optional.ofNullable(request.getHeader(IdempotencyKey.HEADER)).map(Secret::new);
             cookies.set(
-                    request, response, refreshes.refresh(new Secret(token), true, key.orElse(null)));
+                    request,
+                    response,
+                    refreshes.refresh(new Secret(token), true, key.orElse(null)));
         } catch (ProblemException refused) {
             SessionCookieService.clear(request, response);
             throw refused;

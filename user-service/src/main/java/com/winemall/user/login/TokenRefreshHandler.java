@@ -5,11 +5,11 @@ import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.login.LoginHandler.TokenPair;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserRepository;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.session.SessionRepository.RefreshResult;
 import com.winemall.user.session.SessionRepository.Use;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -74,8 +74,8 @@ class TokenRefreshHandler {
         return batch.refreshes().stream().map(it -> outcome(it, batch.usersByLogin())).toList();
     }
 
-    /// Returns the user of each login that may get an access token, by the login's id. Logins
-    /// that are too old are ended.
+    /// Returns the user of each login that may get an access token, by the login's id. Logins that
+    /// are too old are ended.
     private Map<UUID, User> usersWhoGoOn(List<RefreshResult> refreshes) {
         var refreshed =
                 refreshes.stream()
@@ -109,9 +109,7 @@ class TokenRefreshHandler {
         return switch (refresh) {
             case RefreshResult.Refreshed(_, var session) -> {
                 var user = usersByLogin.get(session.id());
-                yield user == null
-                        ? NOT_VALID
-                        : new Outcome.Issued(logins.tokens(user, session));
+                yield user == null ? NOT_VALID : new Outcome.Issued(logins.tokens(user, session));
             }
             case RefreshResult.Reused() -> REUSED;
             case RefreshResult.NotValid() -> NOT_VALID;

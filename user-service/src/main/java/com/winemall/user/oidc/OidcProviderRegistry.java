@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/// The providers in the settings. A provider is first contacted when a user chooses it, so that
-/// the service can start while a provider is down.
+/// The providers in the settings. A provider is first contacted when a user chooses it, so that the
+/// service can start while a provider is down.
 @Component
 public class OidcProviderRegistry {
 

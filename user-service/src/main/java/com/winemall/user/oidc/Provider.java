@@ -24,7 +24,8 @@ public record Provider(
         boolean trustEmail,
         @Nullable Secret adminKey) {
 
-    private static final String ACTION = "See \"Login providers\" in docs/operations/installation.md";
+    private static final String ACTION =
+            "See \"Login providers\" in docs/operations/installation.md";
     private static final Pattern ID = Pattern.compile("[a-z0-9]+");
     private static final Pattern ISSUER =
             Pattern.compile("https://[^?#]+|http://(localhost|127\\.0\\.0\\.1)(:\\d+)?(/[^?#]*)?");

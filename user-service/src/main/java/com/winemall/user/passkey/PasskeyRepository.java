@@ -105,8 +105,8 @@ public class PasskeyRepository {
                 == 1;
     }
 
-    /// Call this when a change of the password, two-factor authentication or the role ends the user's
-    /// logins. A stranger who could log in until now may have added a passkey.
+    /// Call this when a change of the password, two-factor authentication or the role ends the
+    /// user's logins. A stranger who could log in until now may have added a passkey.
     public void removeAll(CustomerId user) {
         if (jdbc.sql("delete from passkey where customer_id = ?").param(user.value()).update()
                 > 0) {

@@ -444,7 +444,9 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         }
 
         RefreshResult refusal() {
-            return endedBecause == Reason.REUSED ? new RefreshResult.Reused() : new RefreshResult.NotValid();
+            return endedBecause == Reason.REUSED
+                    ? new RefreshResult.Reused()
+                    : new RefreshResult.NotValid();
         }
 
         RefreshResult refreshedBy(Secret successor, Instant now) {

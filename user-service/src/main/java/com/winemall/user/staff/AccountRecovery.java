@@ -22,9 +22,7 @@ public class AccountRecovery implements AccountDeletionListener {
     private final StaffInvitationRepository invitations;
 
     AccountRecovery(
-            UserRepository users,
-            ApiKeyRepository keys,
-            StaffInvitationRepository invitations) {
+            UserRepository users, ApiKeyRepository keys, StaffInvitationRepository invitations) {
         this.users = users;
         this.keys = keys;
         this.invitations = invitations;

@@ -14,12 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param twoFactor true in the staff list if two-factor authentication is enabled; otherwise
 ///   absent
 record StaffMember(
-        UUID id,
-        String email,
-        String name,
-        Role role,
-        Status status,
-        @Nullable Boolean twoFactor) {
+        UUID id, String email, String name, Role role, Status status, @Nullable Boolean twoFactor) {
 
     enum Status {
         INVITED,

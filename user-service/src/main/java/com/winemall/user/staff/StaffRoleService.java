@@ -8,19 +8,19 @@ import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.users.AccountBlockedException;
-import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.LastAdministratorGuard;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserEventPublisher;
-import com.winemall.user.users.UserRepository;
-import com.winemall.user.users.NewUser;
-import com.winemall.user.users.RegisterUsersHandler;
-import com.winemall.user.users.SecurityChangePublisher;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.RevocationRepository;
 import com.winemall.user.session.SessionRepository;
+import com.winemall.user.users.AccountBlockedException;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.LastAdministratorGuard;
+import com.winemall.user.users.NewUser;
+import com.winemall.user.users.RegisterUsersHandler;
+import com.winemall.user.users.SecurityChangePublisher;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserEventPublisher;
+import com.winemall.user.users.UserRepository;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -156,8 +156,8 @@ class StaffRoleService {
                 "It has expired or has been used, or is for another account");
     }
 
-    /// Takes a user's role or invitation away, and ends the invitations that the user has sent.
-    /// The account stays.
+    /// Takes a user's role or invitation away, and ends the invitations that the user has sent. The
+    /// account stays.
     ///
     /// @return whether the user was staff, or invited
     /// @throws ProblemException `FORBIDDEN` or `LAST_ADMINISTRATOR`
@@ -177,12 +177,11 @@ class StaffRoleService {
         return wasStaff || wasInvited;
     }
 
-    /// @param user the user, which must be locked, after [LastAdministratorGuard#lock()], and
-    ///   have another role than `to`
+    /// @param user the user, which must be locked, after [LastAdministratorGuard#lock()], and have
+    ///   another role than `to`
     private void change(User user, Role to, CustomerId changedBy) {
         administrators.requireAnother(user);
-        history.saveAndFlush(
-                new RoleChangeEntry(ids.next(), user, to, changedBy, clock.instant()));
+        history.saveAndFlush(new RoleChangeEntry(ids.next(), user, to, changedBy, clock.instant()));
         log.atInfo()
                 .addKeyValue("customerId", user.id())
                 .addKeyValue("from", user.role())

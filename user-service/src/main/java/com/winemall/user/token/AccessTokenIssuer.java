@@ -11,11 +11,11 @@ import com.winemall.tokens.KeyExchange;
 import com.winemall.tokens.Revocation;
 import com.winemall.tokens.Role;
 import com.winemall.tokens.TokenDecoder;
-import com.winemall.user.users.EmailAddress;
-import com.winemall.user.users.User;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.Session;
 import com.winemall.user.session.SessionRepository;
+import com.winemall.user.users.EmailAddress;
+import com.winemall.user.users.User;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,8 +85,7 @@ public class AccessTokenIssuer {
         if (confirmedAt == null) {
             claims.claim("email_verified", false);
         } else {
-            claims.claim("confirmed_at", Date.from(confirmedAt))
-                    .claim("mailbox", mailboxOf(user));
+            claims.claim("confirmed_at", Date.from(confirmedAt)).claim("mailbox", mailboxOf(user));
         }
         if (user.adult()) {
             claims.claim("adult", true);

@@ -11,10 +11,10 @@ import com.winemall.starter.web.SecurityLog;
 import com.winemall.starter.web.StepUpRequiredException;
 import com.winemall.starter.web.pictures.QrCode;
 import com.winemall.tokens.Revocation;
-import com.winemall.user.users.AccountDeletedException;
-import com.winemall.user.users.UserRepository;
-import com.winemall.user.users.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.PasswordVerifier;
+import com.winemall.user.users.UserRepository;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,8 +35,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Users set up two-factor authentication in two steps, so that a user whose app does not work is not
-/// locked out.
+/// Users set up two-factor authentication in two steps, so that a user whose app does not work is
+/// not locked out.
 @RestController
 class TwoFactorController {
 
@@ -71,8 +71,7 @@ class TwoFactorController {
     @RolesAllowed("CUSTOMER")
     @GetMapping(OWN)
     State state(Caller caller) {
-        var user =
-                users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return new State(factors.isOn(user.id()), factors.isRequiredFor(user) ? true : null);
     }
 
@@ -111,11 +110,9 @@ class TwoFactorController {
     @PostMapping(OWN + "/confirmation")
     RecoveryCodes confirm(
             Caller caller, @AuthenticationPrincipal Jwt token, @Valid @RequestBody Code body) {
-        var user =
-                users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         var codes =
-                factors.confirm(
-                        user, body.code(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
+                factors.confirm(user, body.code(), token.getClaimAsString(Revocation.LOGIN_CLAIM));
         SecurityLog.about(caller.id()).log("two-factor authentication set up");
         return new RecoveryCodes(codes);
     }
@@ -162,7 +159,8 @@ class TwoFactorController {
         if (caller.id().value().equals(id)) {
             throw new ProblemException(
                     CommonProblem.FORBIDDEN,
-                    "Remove your own two-factor authentication with your password and a code, at " + OWN);
+                    "Remove your own two-factor authentication with your password and a code, at "
+                            + OWN);
         }
         StepUpRequiredException.check(clock.instant());
         if (!remove(new CustomerId(id), caller)) {
@@ -175,7 +173,9 @@ class TwoFactorController {
     private boolean remove(CustomerId id, Caller by) {
         boolean removed = factors.remove(id, by.id());
         if (removed) {
-            SecurityLog.about(id).addKeyValue("removedBy", by.id()).log("two-factor authentication removed");
+            SecurityLog.about(id)
+                    .addKeyValue("removedBy", by.id())
+                    .log("two-factor authentication removed");
         }
         return removed;
     }

@@ -10,10 +10,6 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.tokens.Role;
 import com.winemall.user.UserProblem;
-import com.winemall.user.users.AccountDeletedException;
-import com.winemall.user.users.User;
-import com.winemall.user.users.UserRepository;
-import com.winemall.user.users.SecurityChangePublisher;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
 import com.winemall.user.secret.KeyCipher;
@@ -21,6 +17,10 @@ import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.secret.ServiceSecret.Purpose;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
+import com.winemall.user.users.AccountDeletedException;
+import com.winemall.user.users.SecurityChangePublisher;
+import com.winemall.user.users.User;
+import com.winemall.user.users.UserRepository;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -37,8 +37,8 @@ import org.springframework.security.crypto.keygen.KeyGenerators;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The two-factor authentication of users. Each code works only once, whether it is a recovery code or comes
-/// from the app.
+/// The two-factor authentication of users. Each code works only once, whether it is a recovery code
+/// or comes from the app.
 @Component
 public class TwoFactorService {
 
@@ -114,8 +114,8 @@ public class TwoFactorService {
         return true;
     }
 
-    /// Returns the role for the user's access token. If staff must have two-factor authentication, they get
-    /// only the customer's role until they have set one up.
+    /// Returns the role for the user's access token. If staff must have two-factor authentication,
+    /// they get only the customer's role until they have set one up.
     public Role roleOf(User user) {
         return isRequiredFor(user) && !isOn(user.id()) ? Role.CUSTOMER : user.role();
     }
@@ -177,8 +177,7 @@ public class TwoFactorService {
         var codes = Stream.generate(this::recoveryCode).limit(RECOVERY_CODES).toList();
         transaction.executeWithoutResult(_ -> {
             turnOn(
-                    users.findLockedById(user.getId())
-                            .orElseThrow(AccountDeletedException::new),
+                    users.findLockedById(user.getId()).orElseThrow(AccountDeletedException::new),
                     codes);
             passkeys.removeAll(user.id());
             sessions.endAllBut(loginId, user.id());
@@ -198,8 +197,8 @@ public class TwoFactorService {
                 .update();
     }
 
-    /// Removes two-factor authentication. All logins and passkeys end if their role depends on it, and also
-    /// if an administrator removes it, because the lost phone may be logged in.
+    /// Removes two-factor authentication. All logins and passkeys end if their role depends on it,
+    /// and also if an administrator removes it, because the lost phone may be logged in.
     ///
     /// @return whether there was one
     boolean remove(CustomerId id, CustomerId removedBy) {
@@ -304,8 +303,8 @@ public class TwoFactorService {
     @SuppressWarnings("ArrayRecordComponent")
     private record Factor(byte[] secret, boolean confirmed) {}
 
-    /// @param requiredForStaff whether staff need two-factor authentication in a shop for demos, too. In a
-    ///   real shop they always do
+    /// @param requiredForStaff whether staff need two-factor authentication in a shop for demos,
+    ///   too. In a real shop they always do
     @ConfigurationProperties("winemall.two-factor")
     record TwoFactorSettings(@DefaultValue("false") boolean requiredForStaff) {}
 }

@@ -3,8 +3,8 @@ package com.winemall.user.users;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 
-/// The access token is valid, but its user has deleted the account. The response is the same as
-/// for an invalid token.
+/// The access token is valid, but its user has deleted the account. The response is the same as for
+/// an invalid token.
 public final class AccountDeletedException extends ProblemException {
 
     private static final long serialVersionUID = 1;

@@ -6,8 +6,8 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Reserves email addresses until the transaction ends. The constraints of `user_account` would refuse a
-/// taken address as well, but PostgreSQL would then write the address into its log.
+/// Reserves email addresses until the transaction ends. The constraints of `user_account` would
+/// refuse a taken address as well, but PostgreSQL would then write the address into its log.
 @Component
 public class EmailAddressLockRepository {
 
@@ -22,9 +22,7 @@ public class EmailAddressLockRepository {
     /// @return false if one of the addresses belongs to a user
     boolean claimForSignUp(List<User> users) {
         return claim(
-                users,
-                users.stream().map(user -> new EmailAddress(user.email())).toList(),
-                false);
+                users, users.stream().map(user -> new EmailAddress(user.email())).toList(), false);
     }
 
     /// Reserves an address for a locked user who is about to confirm it.

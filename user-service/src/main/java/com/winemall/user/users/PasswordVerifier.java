@@ -27,8 +27,7 @@ public class PasswordVerifier {
     private final PasswordHasher passwords;
     private final LoginAttemptLimiter attempts;
 
-    PasswordVerifier(
-            UserRepository users, PasswordHasher passwords, LoginAttemptLimiter attempts) {
+    PasswordVerifier(UserRepository users, PasswordHasher passwords, LoginAttemptLimiter attempts) {
         this.users = users;
         this.passwords = passwords;
         this.attempts = attempts;
@@ -38,8 +37,7 @@ public class PasswordVerifier {
     ///
     /// @throws ProblemException `BAD_CREDENTIALS` or `LOGIN_LOCKED`
     public VerifiedPassword verify(Caller caller, Secret password, HttpServletRequest request) {
-        var user =
-                users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         return verify(user.email(), password, ClientNetwork.of(request));
     }
 

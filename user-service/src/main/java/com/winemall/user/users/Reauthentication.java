@@ -24,8 +24,8 @@ public class Reauthentication {
         this.clock = clock;
     }
 
-    /// Returns the user, who has to send the password. A user without one has to have just
-    /// logged in at a provider.
+    /// Returns the user, who has to send the password. A user without one has to have just logged
+    /// in at a provider.
     ///
     /// @throws ProblemException `INVALID_REQUEST`, `BAD_CREDENTIALS`, `LOGIN_LOCKED` or
     ///   `FRESH_LOGIN_REQUIRED`
@@ -34,8 +34,7 @@ public class Reauthentication {
         if (password != null) {
             return verifier.verify(caller, password, request).user();
         }
-        var user =
-                users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
+        var user = users.findOneById(caller.id().value()).orElseThrow(AccountDeletedException::new);
         if (user.hasPassword()) {
             throw ProblemException.invalid("password", "must not be null");
         }

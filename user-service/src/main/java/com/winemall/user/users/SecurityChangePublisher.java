@@ -51,8 +51,7 @@ public class SecurityChangePublisher {
             List<String> subjects,
             List<Role> roles,
             @Nullable CustomerId formerAdministrator) {
-        var administrator =
-                users.findOneById(by.value()).orElseThrow(AccountDeletedException::new);
+        var administrator = users.findOneById(by.value()).orElseThrow(AccountDeletedException::new);
         events.publishRequest(
                 new SecurityChangeMade(
                         by,

@@ -3,8 +3,8 @@ package com.winemall.user.users;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
-import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.AccountState;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.database.jpa.EntityWithAssignedId;
 import com.winemall.tokens.AccountPeriod;
@@ -28,8 +28,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A user of the shop. A user is changed only while [UserRepository#findLockedById] locks the
-/// row, which is deleted when the user leaves.
+/// A user of the shop. A user is changed only while [UserRepository#findLockedById] locks the row,
+/// which is deleted when the user leaves.
 @Entity
 @Table(name = "user_account")
 public final class User extends EntityWithAssignedId<UUID> {
@@ -110,8 +110,8 @@ public final class User extends EntityWithAssignedId<UUID> {
     /// It is made with the first decision and never changes, so that links in old emails work.
     private @Nullable String unsubscribeToken;
 
-    /// Hibernate increments it when it flushes a change. Consumers of this user's events ignore
-    /// an event with an older version.
+    /// Hibernate increments it when it flushes a change. Consumers of this user's events ignore an
+    /// event with an older version.
     @Version private long version;
 
     @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
@@ -325,7 +325,8 @@ public final class User extends EntityWithAssignedId<UUID> {
     }
 
     /// Whether the mailbox is the account's only credential. A guest cannot have a passkey, a login
-    /// provider or two-factor authentication, because adding one needs a password or a provider login.
+    /// provider or two-factor authentication, because adding one needs a password or a provider
+    /// login.
     public boolean isGuest() {
         return beganAsGuest && !hasPassword() && role == Role.CUSTOMER;
     }

@@ -35,8 +35,8 @@ public class UserChangeRepository {
                 .update();
     }
 
-    /// Gives the user a version that is newer than both its own and this one. The transaction
-    /// must not have loaded the user yet.
+    /// Gives the user a version that is newer than both its own and this one. The transaction must
+    /// not have loaded the user yet.
     public void raiseVersionAbove(CustomerId user, long version) {
         jdbc.sql("update user_account set version = greatest(version, :version) + 1 where id = :id")
                 .param("id", user.value())

@@ -49,8 +49,8 @@ public class UserEventPublisher {
         publishChanges(List.of(user));
     }
 
-    /// Marks the changes that staff make to other users, so that a new staff endpoint needs no
-    /// code for it (ADR 123).
+    /// Marks the changes that staff make to other users, so that a new staff endpoint needs no code
+    /// for it (ADR 123).
     ///
     /// @param users the users, flushed, so that they have their new versions
     public void publishChanges(List<User> users) {

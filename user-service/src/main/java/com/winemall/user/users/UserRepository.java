@@ -23,9 +23,9 @@ public interface UserRepository extends Repository<User, UUID> {
     /// @param key an [EmailAddress#key()]
     Optional<User> findByEmailKey(String key);
 
-    /// Locks the row until the transaction ends, as each change of a user and each login does.
-    /// The transaction must not have loaded the user before, because Hibernate would not read the
-    /// row again.
+    /// Locks the row until the transaction ends, as each change of a user and each login does. The
+    /// transaction must not have loaded the user before, because Hibernate would not read the row
+    /// again.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<User> findLockedById(UUID id);
 
@@ -56,8 +56,8 @@ public interface UserRepository extends Repository<User, UUID> {
 
     boolean existsByRoleAndIdNot(Role role, UUID id);
 
-    /// Writes a changed user at once, so that [User#version()] is the new version and SQL sees
-    /// the change.
+    /// Writes a changed user at once, so that [User#version()] is the new version and SQL sees the
+    /// change.
     User saveAndFlush(User user);
 
     <S extends User> List<S> saveAllAndFlush(Iterable<S> users);

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.AccountState;
+import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.test.TestClock;
 import com.winemall.tokens.AccountPeriod;
@@ -187,8 +187,7 @@ class ConfirmEmailIT {
 
         assertThat(changeEmail(user, email, PASSWORD).status()).isEqualTo(202);
 
-        assertThat(api.get("/api/users/me", user.bearer()).text("email"))
-                .isEqualTo(user.email());
+        assertThat(api.get("/api/users/me", user.bearer()).text("email")).isEqualTo(user.email());
         var request = (EmailConfirmationRequested) events.requests(user.id()).getLast();
         assertThat(request.email()).isEqualTo(email);
         assertThat(request.previousEmail()).isEqualTo(user.email());
@@ -217,8 +216,7 @@ class ConfirmEmailIT {
                 .isEqualTo("401 BAD_CREDENTIALS");
         assertThat(changeEmail(user, other.email(), PASSWORD).outcome())
                 .isEqualTo("409 EMAIL_TAKEN");
-        assertThat(changeEmail(user, "anna", PASSWORD).outcome())
-                .isEqualTo("400 INVALID_REQUEST");
+        assertThat(changeEmail(user, "anna", PASSWORD).outcome()).isEqualTo("400 INVALID_REQUEST");
         assertThat(events.requests(user.id())).hasSize(1);
     }
 
@@ -330,9 +328,7 @@ class ConfirmEmailIT {
 
     private Api.Answer changeEmail(Api.Account user, String email, String password) {
         return api.post(
-                "/api/users/me/email",
-                Map.of("email", email, "password", password),
-                user.bearer());
+                "/api/users/me/email", Map.of("email", email, "password", password), user.bearer());
     }
 
     private boolean isConfirmed(Api.Account user) {

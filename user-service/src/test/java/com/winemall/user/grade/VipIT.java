@@ -3,13 +3,13 @@ package com.winemall.user.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.Purchase;
@@ -427,7 +427,8 @@ class VipIT {
     }
 
     private long countVips(List<Account> users) {
-        return jdbc.sql("select count(*) from user_account where grade = 'VIP' and id::text = any(:ids)")
+        return jdbc.sql(
+                        "select count(*) from user_account where grade = 'VIP' and id::text = any(:ids)")
                 .param("ids", users.stream().map(Account::id).toArray(String[]::new))
                 .query(Long.class)
                 .single();

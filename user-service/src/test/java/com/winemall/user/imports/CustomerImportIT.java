@@ -4,8 +4,8 @@ import static com.winemall.user.Api.PASSWORD;
 import static com.winemall.user.Api.anAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.contracts.user.LinkRequest;
+import com.winemall.contracts.user.MarketingDecision;
 import com.winemall.user.Api;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
@@ -80,15 +80,7 @@ class CustomerImportIT {
         var token = events.tokens(id()).getLast();
         var preview = api.post(CLAIMS + "/previews", Map.of("token", token));
         var claim =
-                Map.of(
-                        "token",
-                        token,
-                        "password",
-                        PASSWORD,
-                        "name",
-                        "Mina Kim",
-                        "marketing",
-                        true);
+                Map.of("token", token, "password", PASSWORD, "name", "Mina Kim", "marketing", true);
 
         assertThat(preview.body()).contains("\"name\":\"Mina\"", "\"marketing\":true");
         assertThat(api.put(CLAIMS, claim).outcome()).isEqualTo("204");

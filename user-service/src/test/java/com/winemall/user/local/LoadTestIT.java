@@ -39,8 +39,7 @@ class LoadTestIT {
 
             int hashes =
                     encoder.hashesOf(() -> {
-                        var created =
-                                api.post("/local/users", Map.of("count", 41), administrator);
+                        var created = api.post("/local/users", Map.of("count", 41), administrator);
 
                         assertThat(created.status()).isEqualTo(201);
                         assertThat(created.json()).hasSize(41);

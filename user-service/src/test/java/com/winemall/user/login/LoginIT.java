@@ -121,8 +121,7 @@ class LoginIT {
         api.delete(path + "/block", staff);
 
         assertThat(api.refresh(user.refreshToken()).outcome()).isEqualTo("401 BAD_CREDENTIALS");
-        assertThat(api.isRevoked(api.login(user.email(), PASSWORD).text("accessToken")))
-                .isFalse();
+        assertThat(api.isRevoked(api.login(user.email(), PASSWORD).text("accessToken"))).isFalse();
     }
 
     @Test
@@ -131,8 +130,7 @@ class LoginIT {
         var path = "/api/users/" + api.get("/api/users/me", staff).text("id") + "/block";
         var body = Map.of("reason", "A quarrel");
 
-        assertThat(api.put(path, body, api.aUser().bearer()).outcome())
-                .isEqualTo("403 FORBIDDEN");
+        assertThat(api.put(path, body, api.aUser().bearer()).outcome()).isEqualTo("403 FORBIDDEN");
         assertThat(api.put(path, body, staff).outcome()).isEqualTo("409 ACCOUNT_OF_STAFF");
         assertThat(api.put(path, Map.of("reason", " "), staff).status()).isEqualTo(400);
     }
@@ -188,8 +186,7 @@ class LoginIT {
         clock.advance(Duration.ofSeconds(1));
 
         for (int wait : List.of(60, 120, 240, 480, 900, 900)) {
-            assertThat(api.login(user.email(), "wrong").outcome())
-                    .isEqualTo("401 BAD_CREDENTIALS");
+            assertThat(api.login(user.email(), "wrong").outcome()).isEqualTo("401 BAD_CREDENTIALS");
             var refused = api.login(user.email(), PASSWORD);
             assertThat(refused.outcome()).isEqualTo("429 LOGIN_LOCKED");
             assertThat(refused.header("Retry-After")).isEqualTo("" + wait);
@@ -210,8 +207,7 @@ class LoginIT {
                 .isEqualTo("429 LOGIN_LOCKED");
         assertThat(api.login(user.email(), PASSWORD, from("2001:db8:0:2::1")).status())
                 .isEqualTo(200);
-        assertThat(api.login(user.email(), PASSWORD, from("198.51.100.1")).status())
-                .isEqualTo(200);
+        assertThat(api.login(user.email(), PASSWORD, from("198.51.100.1")).status()).isEqualTo(200);
         assertThat(api.login(user.email(), PASSWORD).status()).isEqualTo(200);
     }
 

@@ -27,7 +27,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The rules of passkeys. `TwoFactorIT` and [ProviderLoginIT] have those for users with two-factor authentication and without a password.
+/// The rules of passkeys. `TwoFactorIT` and [ProviderLoginIT] have those for users with two-factor
+/// authentication and without a password.
 @UserServiceTest
 class PasskeyIT {
 

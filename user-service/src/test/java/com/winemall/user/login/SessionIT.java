@@ -76,8 +76,7 @@ class SessionIT {
     void a_refused_login_is_the_same_problem_as_at_the_token_api_and_sets_nothing() {
         var user = api.aUser();
 
-        var refused =
-                api.post("/api/session", Map.of("email", user.email(), "password", "wrong"));
+        var refused = api.post("/api/session", Map.of("email", user.email(), "password", "wrong"));
 
         assertThat(refused.outcome()).isEqualTo("401 BAD_CREDENTIALS");
         assertThat(cookies(refused)).isEmpty();

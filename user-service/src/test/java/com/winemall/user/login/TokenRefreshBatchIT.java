@@ -166,7 +166,11 @@ class TokenRefreshBatchIT {
     }
 
     private JsonNode send(List<?> batch) {
-        return api.post("/batches/token-refreshes", batch, ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
+        return api.post(
+                        "/batches/token-refreshes",
+                        batch,
+                        ServiceKeys.HEADER,
+                        TestTokens.SERVICE_KEY)
                 .json();
     }
 

@@ -67,8 +67,7 @@ class AdministratorSafeguardsIT {
                 .isEqualTo("Bearer error=\"insufficient_user_authentication\", max_age=\"300\"");
         assertThat(invite(Api.anAddress(), "ADMIN", refreshed).outcome()).isEqualTo(STEP_UP);
         assertThat(api.delete(colleague, refreshed).outcome()).isEqualTo(STEP_UP);
-        assertThat(api.delete(colleague + "/two-factor", refreshed).outcome())
-                .isEqualTo(STEP_UP);
+        assertThat(api.delete(colleague + "/two-factor", refreshed).outcome()).isEqualTo(STEP_UP);
         assertThat(notices()).isEmpty();
         var key = createKey("Till", logIn());
         assertThat(key.status()).isEqualTo(201);

@@ -68,8 +68,7 @@ class StaffIT {
         assertThat(api.delete("/api/staff/" + user.id(), admin).status()).isEqualTo(204);
 
         assertThat(api.isRevoked(asStaff)).isTrue();
-        assertThat(api.isRevoked(api.login(user.email(), PASSWORD).text("accessToken")))
-                .isFalse();
+        assertThat(api.isRevoked(api.login(user.email(), PASSWORD).text("accessToken"))).isFalse();
     }
 
     @Test
@@ -272,10 +271,7 @@ class StaffIT {
         accept(user, events.tokens(user.id()).getLast());
         var tokens = api.login(user.email(), PASSWORD);
         return new Api.Account(
-                user.id(),
-                user.email(),
-                tokens.text("accessToken"),
-                tokens.text("refreshToken"));
+                user.id(), user.email(), tokens.text("accessToken"), tokens.text("refreshToken"));
     }
 
     private Api.Answer invite(String email, String role) {

@@ -147,7 +147,11 @@ class SigningKeyStoreIT {
     private static JdbcClient freshDatabase() {
         var database =
                 new DriverManagerDataSource(Backends.get().freshDatabase(), "postgres", "postgres");
-        Flyway.configure().dataSource(database).locations("classpath:db/migration").load().migrate();
+        Flyway.configure()
+                .dataSource(database)
+                .locations("classpath:db/migration")
+                .load()
+                .migrate();
         return JdbcClient.create(database);
     }
 

@@ -14,14 +14,14 @@ import com.winemall.user.Api.Answer;
 import com.winemall.user.Device;
 import com.winemall.user.UserEvents;
 import com.winemall.user.UserServiceTest;
-import com.winemall.user.users.UserRepository;
-import com.winemall.user.users.SecurityChangePublisher;
 import com.winemall.user.passkey.PasskeyRepository;
 import com.winemall.user.password.LoginAttemptLimiter;
-import com.winemall.user.twofactor.TwoFactorService.TwoFactorSettings;
 import com.winemall.user.secret.ServiceSecret;
 import com.winemall.user.session.SessionRepository;
 import com.winemall.user.staff.AccountRecovery;
+import com.winemall.user.twofactor.TwoFactorService.TwoFactorSettings;
+import com.winemall.user.users.SecurityChangePublisher;
+import com.winemall.user.users.UserRepository;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
@@ -102,8 +102,7 @@ class TwoFactorIT {
         assertThat(login(user, recoveryCode.toUpperCase(Locale.ROOT)).status()).isEqualTo(200);
         assertThat(login(user, recoveryCode).outcome()).isEqualTo("401 WRONG_TWO_FACTOR_CODE");
         clock.advance(Duration.ofSeconds(30));
-        var browser =
-                Map.of("email", user.email(), "password", PASSWORD, "code", " " + code(key));
+        var browser = Map.of("email", user.email(), "password", PASSWORD, "code", " " + code(key));
         assertThat(api.post("/api/session", browser).status()).isEqualTo(204);
     }
 
@@ -231,8 +230,7 @@ class TwoFactorIT {
         device.addTo(api, user.bearer(), Map.of("password", PASSWORD, "code", code));
         assertThat(device.logIn(api).outcome()).isEqualTo("204");
 
-        api.delete(
-                "/api/staff/" + user.id() + "/two-factor", bearer(api.administratorToken()));
+        api.delete("/api/staff/" + user.id() + "/two-factor", bearer(api.administratorToken()));
 
         assertThat(device.logIn(api).outcome())
                 .as("the passkey may be on the lost phone")
@@ -256,8 +254,7 @@ class TwoFactorIT {
                                             Map.of("token", token, "password", PASSWORD))
                                     .outcome())
                     .isEqualTo("204");
-            assertThat(api.login(user.email(), PASSWORD).outcome())
-                    .isEqualTo("401 CODE_REQUIRED");
+            assertThat(api.login(user.email(), PASSWORD).outcome()).isEqualTo("401 CODE_REQUIRED");
         }
     }
 

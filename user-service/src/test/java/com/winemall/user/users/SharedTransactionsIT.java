@@ -29,8 +29,7 @@ class SharedTransactionsIT {
     private final JdbcClient jdbc;
     private final TransactionOperations transaction;
 
-    SharedTransactionsIT(
-            UserRepository users, JdbcClient jdbc, TransactionOperations transaction) {
+    SharedTransactionsIT(UserRepository users, JdbcClient jdbc, TransactionOperations transaction) {
         this.users = users;
         this.jdbc = jdbc;
         this.transaction = transaction;
@@ -140,7 +139,9 @@ class SharedTransactionsIT {
     }
 
     private int endPeriodOf(UUID id) {
-        return jdbc.sql("update user_account set period_until = now() where id = ?").param(id).update();
+        return jdbc.sql("update user_account set period_until = now() where id = ?")
+                .param(id)
+                .update();
     }
 
     private boolean canLock(UUID id, String mode) {

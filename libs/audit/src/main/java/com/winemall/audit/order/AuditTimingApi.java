@@ -14,6 +14,5 @@ public interface AuditTimingApi {
     /// @param dataLosses the data losses that block fulfilment until a full audit, started after
     ///   this response, lists them in its [Doubts]
     /// @param isReleaseStarting whether a crowd is arriving for a release, entering it, or paying
-    record AuditTiming(
-            Set<NoticedDataLoss> dataLosses, boolean isReleaseStarting) {}
+    record AuditTiming(Set<NoticedDataLoss> dataLosses, boolean isReleaseStarting) {}
 }

@@ -1,10 +1,10 @@
 package com.winemall.audit.order;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import java.util.HashMap;

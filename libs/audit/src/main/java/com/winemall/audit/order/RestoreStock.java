@@ -1,9 +1,9 @@
 package com.winemall.audit.order;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.SaleId;
 import java.util.List;
 import java.util.Map;

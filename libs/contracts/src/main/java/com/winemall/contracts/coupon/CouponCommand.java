@@ -1,10 +1,10 @@
 package com.winemall.contracts.coupon;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
 
 /// A saga command for an order's coupon.
 public sealed interface CouponCommand extends Message {

@@ -1,9 +1,9 @@
 package com.winemall.contracts.coupon;
 
 import com.winemall.contracts.CampaignId;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
+import com.winemall.contracts.PromoCode;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +37,8 @@ public sealed interface CouponEvent extends Message {
     /// A user is on the waitlist for a coupon.
     ///
     /// @param position the 1-based waitlist position
-    /// @param campaignName the campaign name; present only when the user has just joined, not
-    ///   when the waitlist has moved
+    /// @param campaignName the campaign name; present only when the user has just joined, not when
+    ///   the waitlist has moved
     record CouponWaitlisted(
             CampaignId campaignId,
             CustomerId customerId,

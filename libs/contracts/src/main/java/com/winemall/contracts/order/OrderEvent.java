@@ -1,8 +1,8 @@
 package com.winemall.contracts.order;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.LocalizedText;
@@ -11,10 +11,10 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.AdjustedLine;
-import com.winemall.contracts.WithdrawalReason;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.WithdrawalReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -268,8 +268,8 @@ public sealed interface OrderEvent extends Message {
     /// @param total the remaining total, in minor units
     /// @param repriced the price increase of the remaining items, in minor units, because they no
     ///   longer reach the coupon minimum or the free delivery threshold; absent if there is none
-    /// @param promoCodeLapsed whether the order has lost all of its discount in this way, so that its
-    ///   coupon is to be returned
+    /// @param promoCodeLapsed whether the order has lost all of its discount in this way, so that
+    ///   its coupon is to be returned
     record OrderAdjusted(
             OrderId orderId,
             long version,

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An event of a customer's position on the waitlist of a release or on the list of an allocation, or
-/// of an entry to a ballot.
+/// An event of a customer's position on the waitlist of a release or on the list of an allocation,
+/// or of an entry to a ballot.
 ///
 /// `wine` is the title of the wine that an event is about. It is absent if that is not known, or if
 /// the event is about several wines.

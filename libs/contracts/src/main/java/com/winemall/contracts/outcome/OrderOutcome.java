@@ -1,14 +1,14 @@
 package com.winemall.contracts.outcome;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
 import java.time.Instant;
@@ -32,14 +32,14 @@ public sealed interface OrderOutcome extends Message {
 
     /// Stock is reserved and the coupon redeemed: the customer can pay.
     ///
-    /// @param promoCode the code in the order; without a discount if the coupon was no longer
-    ///   valid when the order left the backorder queue
+    /// @param promoCode the code in the order; without a discount if the coupon was no longer valid
+    ///   when the order left the backorder queue
     /// @param subtotal the subtotal in minor units
     /// @param discount the discount in minor units
     /// @param total the amount to pay in minor units: subtotal - discount + delivery cost
     /// @param paymentDueAt the payment deadline
-    /// @param promoCodeMinimum the subtotal that the redeemed coupon requires, in minor units; absent
-    ///   if there is none
+    /// @param promoCodeMinimum the subtotal that the redeemed coupon requires, in minor units;
+    ///   absent if there is none
     /// @param saleId the sale that the order comes from; absent for the catalogue
     /// @param won true if the order was won in a ballot, and otherwise absent
     record OrderCompleted(

@@ -72,11 +72,14 @@ public sealed interface AllotmentCommand extends ProductCommand {
 
     /// The sale is over: return its unsold units to the stock.
     ///
-    /// @param targetReleaseId the target release, which gets them instead if it is planned or open with this
-    ///   product
+    /// @param targetReleaseId the target release, which gets them instead if it is planned or open
+    ///   with this product
     /// @param writtenOff the written-off units, as in `ReduceAllotment`, which this command may
     ///   overtake; absent if there are none
     record ReturnAllotment(
-            CommandId commandId, SaleId saleId, @Nullable SaleId targetReleaseId, @Nullable Integer writtenOff)
+            CommandId commandId,
+            SaleId saleId,
+            @Nullable SaleId targetReleaseId,
+            @Nullable Integer writtenOff)
             implements AllotmentCommand {}
 }

@@ -16,7 +16,8 @@ public sealed interface ProductCommand extends Message
     /// Extend an order's stock hold, unless there are backorders for one of its products.
     ///
     /// @param until the new expiry; a hold that already expires later is unchanged
-    /// @param despiteBackorders whether the shop has granted the time, so that backorders do not matter
+    /// @param despiteBackorders whether the shop has granted the time, so that backorders do not
+    ///   matter
     record ExtendHold(
             CommandId commandId,
             OrderId orderId,

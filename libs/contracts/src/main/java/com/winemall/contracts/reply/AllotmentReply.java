@@ -43,8 +43,8 @@ public sealed interface AllotmentReply extends OrderReply {
     record AllotmentReduced(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
-    /// Units that were set aside for the planned sale have been sold at the POS. This has the
-    /// ID of the sale's `EarmarkStock`.
+    /// Units that were set aside for the planned sale have been sold at the POS. This has the ID of
+    /// the sale's `EarmarkStock`.
     ///
     /// @param wanted the quantity that the plan is to have from now on
     /// @param quantity the units that are still set aside
@@ -63,8 +63,8 @@ public sealed interface AllotmentReply extends OrderReply {
 
     /// The units that the sale did not sell are back in stock.
     ///
-    /// @param targetReleaseUnits the target release's new total, counted as in `StockAllotted`, if the
-    ///   command named one
+    /// @param targetReleaseUnits the target release's new total, counted as in `StockAllotted`, if
+    ///   the command named one
     record AllotmentReturned(
             CommandId commandId, SaleId saleId, int quantity, @Nullable Integer targetReleaseUnits)
             implements AllotmentReply {

@@ -1,8 +1,8 @@
 package com.winemall.contracts.reply;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCodeProblem;
 import org.jspecify.annotations.Nullable;
 
 /// The reply to a command about an order's coupon.

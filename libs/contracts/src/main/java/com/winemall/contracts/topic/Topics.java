@@ -21,7 +21,8 @@ import java.util.List;
 public final class Topics {
 
     public static final Topic<OrderEvent> ORDER_EVENTS = Topic.of("order.events", OrderEvent.class);
-    public static final Topic<SaleNotice> ORDER_NOTICES = Topic.of("order.notices", SaleNotice.class);
+    public static final Topic<SaleNotice> ORDER_NOTICES =
+            Topic.of("order.notices", SaleNotice.class);
     public static final Topic<InvoiceIssued> ORDER_INVOICES =
             Topic.of("order.invoices", InvoiceIssued.class);
     public static final Topic<SettingsChanged> ORDER_SETTINGS =

@@ -96,8 +96,7 @@ public sealed interface LinkRequest extends Message {
     ///
     /// @param customerId the administrator who has made the change, or whose account has caused it
     /// @param name the name of that administrator
-    /// @param subjects the names of the keys, or the address of the user, that the change is
-    ///   about
+    /// @param subjects the names of the keys, or the address of the user, that the change is about
     /// @param roles the roles granted to the API key or user
     /// @param formerAdministrator the user whom the change is about, if that user was an
     ///   administrator before it. That user is notified as well.

@@ -350,7 +350,8 @@ public class AdmissionService {
         };
     }
 
-    /// Returns the result of an arrival to which Redis has just given units or positions on waitlists.
+    /// Returns the result of an arrival to which Redis has just given units or positions on
+    /// waitlists.
     private AdmissionResult placed(ScriptReply reply, UUID person, Map<String, String> refusals) {
         var entry = reply.entry(1);
         List<Admission> lines = new ArrayList<>();

@@ -331,7 +331,8 @@ public class EntryWriter implements CommitOwner {
         }
 
         private void noteLive(AdmissionRow row) {
-            if (row.state() == AdmissionState.WAITLISTED || row.state() == AdmissionState.ADMITTED) {
+            if (row.state() == AdmissionState.WAITLISTED
+                    || row.state() == AdmissionState.ADMITTED) {
                 live.put(Person.of(row.admission()), Ticket.of(row.admission()));
             }
         }

@@ -39,8 +39,8 @@ public sealed interface AdmissionResult {
         }
     }
 
-    /// The arrival rate exceeds the pool's limit, so the person is in the entry queue and
-    /// must retry.
+    /// The arrival rate exceeds the pool's limit, so the person is in the entry queue and must
+    /// retry.
     ///
     /// @param position the 1-based position in the entry queue
     /// @param ticket the ticket to send with the retry

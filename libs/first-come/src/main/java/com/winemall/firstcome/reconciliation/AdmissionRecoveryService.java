@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
 /// Recovers the admissions that PostgreSQL has committed and then lost, from their copies in Redis.
 /// That has to happen before a rebuild deletes the copies.
 ///
-/// A person who waited gets the same position on the waitlist. A person who was admitted is admitted
-/// again if the [PoolOwner] allows it, and is otherwise notified. The admission is stored in either
-/// case, so that the `AdmissionLog` agrees with its receipt.
+/// A person who waited gets the same position on the waitlist. A person who was admitted is
+/// admitted again if the [PoolOwner] allows it, and is otherwise notified. The admission is stored
+/// in either case, so that the `AdmissionLog` agrees with its receipt.
 public class AdmissionRecoveryService {
 
     private static final String LOST = "LOST";
@@ -90,7 +90,9 @@ public class AdmissionRecoveryService {
                                 .isPresent();
                 save(
                         first,
-                        hasWaitlist && !isInAgain ? AdmissionState.WAITLISTED : AdmissionState.LEFT);
+                        hasWaitlist && !isInAgain
+                                ? AdmissionState.WAITLISTED
+                                : AdmissionState.LEFT);
             } else if (owner.admitsAgainAfterLoss()
                     && !isInAgain
                     && fit(lines)

@@ -216,7 +216,8 @@ public class PoolScriptClient {
                     case ADMITTED -> "HELD";
                     case SOLD -> "SOLD";
                     case RELEASED, REFUSED -> "RELEASED";
-                    case WAITLISTED, LEFT -> throw new IllegalArgumentException(end + " has no units");
+                    case WAITLISTED, LEFT ->
+                            throw new IllegalArgumentException(end + " has no units");
                 },
                 end.state() == AdmissionState.REFUSED ? "refused" : end.code(),
                 end.epoch(),

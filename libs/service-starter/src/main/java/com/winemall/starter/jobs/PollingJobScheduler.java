@@ -31,9 +31,9 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Runs each [PollingJob] while the job's condition holds (ADR 106). One statement
-/// checks the conditions of all jobs of the service, so a job without work costs no transaction and
-/// wakes no thread.
+/// Runs each [PollingJob] while the job's condition holds (ADR 106). One statement checks the
+/// conditions of all jobs of the service, so a job without work costs no transaction and wakes no
+/// thread.
 final class PollingJobScheduler implements SchedulingConfigurer {
 
     private static final Logger log = LoggerFactory.getLogger(PollingJobScheduler.class);
@@ -97,7 +97,9 @@ final class PollingJobScheduler implements SchedulingConfigurer {
             }
             setBusy(sameResults < CHECKS_UNTIL_IDLE);
         } catch (TaskRejectedException e) {
-            log.atDebug().setCause(e).log("polling job not scheduled: the service is shutting down");
+            log.atDebug()
+                    .setCause(e)
+                    .log("polling job not scheduled: the service is shutting down");
         }
     }
 
@@ -149,8 +151,8 @@ final class PollingJobScheduler implements SchedulingConfigurer {
         return scheduler.scheduleWithFixedDelay(task, start, interval);
     }
 
-    /// The schedule of one job, and its metric `winemall.polling.job.delay`. The metric grows while runs
-    /// fail, while a run hangs, and while rows become due faster than they are handled.
+    /// The schedule of one job, and its metric `winemall.polling.job.delay`. The metric grows while
+    /// runs fail, while a run hangs, and while rows become due faster than they are handled.
     private final class ScheduledJob {
 
         private final PollingJob job;
@@ -178,8 +180,8 @@ final class PollingJobScheduler implements SchedulingConfigurer {
             }
         }
 
-        /// Does nothing during a run. Otherwise each new schedule would block one more thread behind a
-        /// run that hangs.
+        /// Does nothing during a run. Otherwise each new schedule would block one more thread
+        /// behind a run that hangs.
         void stop(Instant now) {
             if (running.isLocked()) {
                 return;

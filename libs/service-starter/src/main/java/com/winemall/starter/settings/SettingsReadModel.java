@@ -93,8 +93,8 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings 
         refresh();
     }
 
-    /// Starts before consumers, scheduled tasks and the web server, so none of them works with defaults that
-    /// the merchant has replaced.
+    /// Starts before consumers, scheduled tasks and the web server, so none of them works with
+    /// defaults that the merchant has replaced.
     @Override
     public int getPhase() {
         return Integer.MIN_VALUE;

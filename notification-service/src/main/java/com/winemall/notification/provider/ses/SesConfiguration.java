@@ -44,7 +44,8 @@ class SesConfiguration {
     SesV2Client ses(SesSettings settings, EmailSettings emails, Environment environment) {
         boolean isSimulator = Providers.of(environment).email() == Providers.Email.SIMULATOR;
         settings.checkEndpoint(isSimulator);
-        // By default the JDK keeps only five idle connections to a host, so most emails would need a
+        // By default the JDK keeps only five idle connections to a host, so most emails would need
+        // a
         // new TLS handshake.
         System.setProperty("http.maxConnections", "256");
         var builder =

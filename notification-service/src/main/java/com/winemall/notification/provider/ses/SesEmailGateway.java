@@ -1,9 +1,9 @@
 package com.winemall.notification.provider.ses;
 
 import com.winemall.notification.email.EmailSettings;
-import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.FromAddress;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import java.util.List;

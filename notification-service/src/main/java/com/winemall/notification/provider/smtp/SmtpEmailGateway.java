@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.partitioningBy;
 
 import com.winemall.notification.email.EmailSettings;
 import com.winemall.notification.provider.Attachment;
-import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.FromAddress;
+import com.winemall.notification.provider.RenderedEmail;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.InvalidSettingException;
@@ -88,7 +88,8 @@ class SmtpEmailGateway implements EmailGateway {
         // Otherwise the greeting would name the container, after a lookup that can take seconds.
         properties.put("mail.smtp.localhost", domain);
         properties.put("mail.from", from.address());
-        // Once the email is accepted, a server that is slow to say goodbye must not put it in doubt.
+        // Once the email is accepted, a server that is slow to say goodbye must not put it in
+        // doubt.
         properties.put("mail.smtp.quitwait", "false");
     }
 
@@ -105,7 +106,8 @@ class SmtpEmailGateway implements EmailGateway {
             return unsent(email, message, e);
         } catch (TimeoutException _) {
             return unanswered(
-                    message, "the email server did not answer within " + timeout.toMillis() + " ms");
+                    message,
+                    "the email server did not answer within " + timeout.toMillis() + " ms");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return unanswered(message, "the service was stopped");
@@ -114,7 +116,8 @@ class SmtpEmailGateway implements EmailGateway {
         }
     }
 
-    private SendResult transmit(RenderedEmail email, ObservedMessage message) throws MessagingException {
+    private SendResult transmit(RenderedEmail email, ObservedMessage message)
+            throws MessagingException {
         try {
             message.setRecipient(Message.RecipientType.TO, new InternetAddress(email.to(), true));
         } catch (AddressException e) {
@@ -128,7 +131,8 @@ class SmtpEmailGateway implements EmailGateway {
             sender.send(message);
         } catch (MailSendException e) {
             var failure = e.getFailedMessages().get(message);
-            // Without a failure, the email was accepted, and only closing the connection went wrong.
+            // Without a failure, the email was accepted, and only closing the connection went
+            // wrong.
             if (failure != null) {
                 return unsent(email, message, failure);
             }
@@ -188,7 +192,8 @@ class SmtpEmailGateway implements EmailGateway {
         return part;
     }
 
-    private static SendResult unsent(RenderedEmail email, ObservedMessage message, Exception failure) {
+    private static SendResult unsent(
+            RenderedEmail email, ObservedMessage message, Exception failure) {
         return SmtpRefusal.of(failure)
                 .map(refusal -> refusal.result(email))
                 .orElseGet(() -> unanswered(message, email.reason(describe(failure))));

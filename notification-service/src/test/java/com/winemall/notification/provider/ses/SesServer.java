@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Implements SES v2's `POST /v2/email/outbound-emails`. It accepts every email, unless a test plans
-/// other answers for an address.
+/// Implements SES v2's `POST /v2/email/outbound-emails`. It accepts every email, unless a test
+/// plans other answers for an address.
 public final class SesServer implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

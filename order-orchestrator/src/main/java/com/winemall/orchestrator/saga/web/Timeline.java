@@ -2,22 +2,22 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
 import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.OrderUpdated;
@@ -40,10 +40,10 @@ import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
+import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockBackordered;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockLost;
-import com.winemall.contracts.reply.StockReply.HoldAdjusted;
 import com.winemall.contracts.reply.StockReply.StockRejected;
 import com.winemall.contracts.reply.StockReply.StockReleased;
 import com.winemall.contracts.reply.StockReply.StockReserved;
@@ -156,9 +156,7 @@ final class Timeline {
             case CouponRedeemed it -> tell(TimelineCode.COUPON_REDEEMED, it.discount());
             case CouponRejected it -> couponRejected(logged, it.problem());
             case StockTaken _ ->
-                    tellCancellation(
-                            CancelReason.SOLD_AT_POS,
-                            entry(TimelineCode.SOLD_AT_POS));
+                    tellCancellation(CancelReason.SOLD_AT_POS, entry(TimelineCode.SOLD_AT_POS));
             case StockCommitted _ -> tell(TimelineCode.STOCK_COMMITTED);
             case StockLost _ ->
                     tellCancellation(CancelReason.STOCK_LOST, entry(TimelineCode.STOCK_LOST));
@@ -194,7 +192,10 @@ final class Timeline {
 
     private void couponRejected(LogEntry logged, PromoCodeProblem problem) {
         var entry =
-                worded(TimelineCode.PROMO_CODE_REJECTED, texts.sentence("coupon." + problem), problem);
+                worded(
+                        TimelineCode.PROMO_CODE_REJECTED,
+                        texts.sentence("coupon." + problem),
+                        problem);
         if (logged.reason() != CancelReason.PROMO_CODE_REJECTED) {
             tell(entry.followedBy(texts.sentence("coupon.fullPrice")));
             return;

@@ -3,8 +3,8 @@ package com.winemall.orchestrator.saga.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.contracts.Language;
+import com.winemall.contracts.PromoCodeProblem;
 import com.winemall.settings.ShopCurrency;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -71,8 +71,8 @@ class OrderAudit {
                 """);
     }
 
-    /// Checks that the timeout job keeps up with payment deadlines and with events that must be repeated.
-    /// Consumer lag can defer a resend.
+    /// Checks that the timeout job keeps up with payment deadlines and with events that must be
+    /// repeated. Consumer lag can defer a resend.
     @Bean
     Invariant noOrderIsOverdue() {
         return new Invariant(

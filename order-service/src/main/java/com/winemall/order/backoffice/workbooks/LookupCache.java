@@ -2,9 +2,9 @@ package com.winemall.order.backoffice.workbooks;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
+import com.winemall.order.shop.SkuClient;
 import com.winemall.order.shop.UserClient;
 import com.winemall.order.shop.UserClient.User;
-import com.winemall.order.shop.SkuClient;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

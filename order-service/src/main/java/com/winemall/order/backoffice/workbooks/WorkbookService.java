@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.workbooks;
 
-import com.winemall.order.shop.UserClient;
 import com.winemall.order.shop.SkuClient;
+import com.winemall.order.shop.UserClient;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.Caller;

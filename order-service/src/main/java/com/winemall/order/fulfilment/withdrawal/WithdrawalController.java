@@ -242,7 +242,9 @@ class WithdrawalController {
     /// @param quantity the number of units to return
     /// @param reason the return reason; defaults to `CHANGED_MIND`
     record Bottles(
-            @NotNull UUID productId, @Min(1) @Max(999) int quantity, @Nullable WithdrawalReason reason)
+            @NotNull UUID productId,
+            @Min(1) @Max(999) int quantity,
+            @Nullable WithdrawalReason reason)
             implements StrictBody {}
 
     /// A request to decline a return.

@@ -5,10 +5,10 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.Parcel;
@@ -75,7 +75,10 @@ final class OrderRowMapper {
                             column(
                                     "unattended_payment_seconds",
                                     "bigint",
-                                    it -> convert(it.unattendedPaymentWindow(), Duration::toSeconds)),
+                                    it ->
+                                            convert(
+                                                    it.unattendedPaymentWindow(),
+                                                    Duration::toSeconds)),
                             column("due_at", "timestamptz", Order::dueAt),
                             column("version", "bigint", Order::version),
                             column("placed_at", "timestamptz", Order::placedAt),

@@ -18,7 +18,8 @@ final class OrderSearchSql {
     static final String IS_UNPAID = "status in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING')";
 
     /// The predicate of the search indexes.
-    static final String IS_INDEXED = "status not in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING')";
+    static final String IS_INDEXED =
+            "status not in ('PENDING', 'BACKORDERED', 'NOTPAYED', 'PAYING')";
 
     /// All keys that `order_search_keys` may have for an order that matches [#HAS_NUMBER].
     private static final String NUMBER_KEYS =

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param lines the line items
 /// @param promoCode the code of one of the customer's coupons, or a discount code
-/// @param whenOutOfStock what to do if stock is insufficient: `CANCEL` (the default), or `BACKORDER`
-///   to place a backorder
+/// @param whenOutOfStock what to do if stock is insufficient: `CANCEL` (the default), or
+///   `BACKORDER` to place a backorder
 /// @param fulfilment the pick-up or delivery choice
 /// @param termsVersion the version of the terms of sale shown to the customer; defaults to the
 ///   current version

@@ -1,8 +1,8 @@
 package com.winemall.order.orders.web;
 
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.PlaceOrderHandler;

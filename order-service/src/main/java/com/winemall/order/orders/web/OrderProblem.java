@@ -35,7 +35,9 @@ public interface OrderProblem {
             new Problem("PAYMENT_UNAVAILABLE", 503, "Payments are unavailable");
     Problem PAYMENT_METHOD_NOT_OFFERED =
             new Problem(
-                    "PAYMENT_METHOD_NOT_OFFERED", 409, "The payment method is not available for this order");
+                    "PAYMENT_METHOD_NOT_OFFERED",
+                    409,
+                    "The payment method is not available for this order");
     Problem PAYMENTS_NOT_SET_UP =
             new Problem("PAYMENTS_NOT_SET_UP", 409, "The shop takes no payments yet");
     Problem BAD_SIGNATURE = new Problem("BAD_SIGNATURE", 401, "The signature is invalid");
@@ -141,7 +143,10 @@ public interface OrderProblem {
                             "An order that is paid at pick-up has to be collected in a store",
                             order);
             case PayOrder.Outcome.MethodIsFixed _ ->
-                    refused(PAYMENT_METHOD_NOT_OFFERED, "The payment method was changed too often", order);
+                    refused(
+                            PAYMENT_METHOD_NOT_OFFERED,
+                            "The payment method was changed too often",
+                            order);
             case PayOrder.Outcome.TooCheap _ -> NewFulfilment.tooCheap();
             case PayOrder.Outcome.NotPayable _ -> {
                 var why = order.reason() == null ? "" : ", because of " + order.reason();

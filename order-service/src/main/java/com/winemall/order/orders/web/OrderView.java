@@ -2,12 +2,12 @@ package com.winemall.order.orders.web;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Titled;
 import com.winemall.contracts.order.Parcel;

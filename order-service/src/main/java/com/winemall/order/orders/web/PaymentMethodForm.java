@@ -24,7 +24,8 @@ public record PaymentMethodForm(
                 forms.stream()
                         .map(it ->
                                 new OfferedMethod(
-                                        it.method, Objects.requireNonNullElse(it.groupIds, List.of())))
+                                        it.method,
+                                        Objects.requireNonNullElse(it.groupIds, List.of())))
                         .toList();
         if (offered.stream().map(OfferedMethod::method).distinct().count() < offered.size()) {
             throw ProblemException.invalid(field, "must name each payment method once");

@@ -46,10 +46,7 @@ class UnpaidLimitController {
     private final Clock clock;
 
     UnpaidLimitController(
-            RaisedLimitRepository raised,
-            OrderLimitPolicy limits,
-            UserClient users,
-            Clock clock) {
+            RaisedLimitRepository raised, OrderLimitPolicy limits, UserClient users, Clock clock) {
         this.raised = raised;
         this.limits = limits;
         this.users = users;

@@ -78,7 +78,9 @@ class PortOneProvider implements PaymentProvider {
 
     private static String require(String setting, @Nullable String value) {
         return InvalidSettingException.require(
-                SETTINGS + setting, value, "Copy it from PortOne's console, see docs/operations/payments.md");
+                SETTINGS + setting,
+                value,
+                "Copy it from PortOne's console, see docs/operations/payments.md");
     }
 
     /// Sends the browser to a page of the shop, because only a script can open PortOne's window.

@@ -93,7 +93,9 @@ class StripeProvider implements PaymentProvider {
 
     private static String require(String setting, @Nullable String value) {
         return InvalidSettingException.require(
-                SETTINGS + setting, value, "Copy it from Stripe's dashboard, see docs/operations/payments.md");
+                SETTINGS + setting,
+                value,
+                "Copy it from Stripe's dashboard, see docs/operations/payments.md");
     }
 
     /// Sends the browser to a page of the shop, because only Stripe's script can ask for the card.

@@ -206,7 +206,8 @@ class AllocationController {
     ///   requests may still be granted
     /// @param message the merchant's offer message
     /// @param story the sale's promotional text and image
-    /// @param cancellationMessage the merchant's cancellation message; present only after cancellation
+    /// @param cancellationMessage the merchant's cancellation message; present only after
+    ///   cancellation
     /// @param share the customer's share
     /// @param minimumBottles the minimum order size in bottles, if any
     /// @param items the wines offered to the customer
@@ -230,7 +231,8 @@ class AllocationController {
     /// @param price the unit price, in minor units of the shop's currency
     /// @param status the wine's status. `GRANTING` means that ordering has ended but allocation
     ///   requests may still be granted
-    /// @param cancellationMessage the merchant's cancellation message; present only after cancellation
+    /// @param cancellationMessage the merchant's cancellation message; present only after
+    ///   cancellation
     /// @param share the customer's share
     record OwnItem(
             ProductId productId,

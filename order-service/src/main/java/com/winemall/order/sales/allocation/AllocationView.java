@@ -98,7 +98,8 @@ record AllocationView(
     ///   stock. `SCHEDULED`: offers not yet sent. `GRANTING`: filling allocation requests. `KEPT`:
     ///   leftover units await a staff decision. `RETURNING`: releasing leftover units
     /// @param available the units in stock for the sale; present only if stock is insufficient
-    /// @param cancellationMessage the merchant's cancellation message; present only after cancellation
+    /// @param cancellationMessage the merchant's cancellation message; present only after
+    ///   cancellation
     /// @param totals the unit totals for this wine
     record AllocationItem(
             ProductId productId,

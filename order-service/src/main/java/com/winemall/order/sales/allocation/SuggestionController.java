@@ -102,11 +102,7 @@ class SuggestionController {
             var user = Objects.requireNonNull(people.get(buyer.customerId()));
             rows.add(
                     new SuggestedShare(
-                            user.email(),
-                            user.name(),
-                            shares.get(shown),
-                            shares,
-                            buyer.spent()));
+                            user.email(), user.name(), shares.get(shown), shares, buyer.spent()));
         }
         var rule =
                 ("%d units in proportion to what each customer has paid in the last %d months, less"

@@ -36,8 +36,8 @@ import org.springframework.transaction.annotation.Transactional;
 /// Changes the entries of ballots. Each change shares the lock that closing the list takes alone,
 /// so it is either in the list or refused.
 ///
-/// The email about an entry goes into the outbox with the entry's commit. Its customer therefore has
-/// a receipt, whatever happens to the row afterwards.
+/// The email about an entry goes into the outbox with the entry's commit. Its customer therefore
+/// has a receipt, whatever happens to the row afterwards.
 @Component
 @Transactional
 public class EnterBallotHandler {

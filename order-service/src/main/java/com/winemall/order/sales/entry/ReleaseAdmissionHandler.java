@@ -263,7 +263,8 @@ class ReleaseAdmissionHandler implements PoolOwner {
         broadcast.announce(
                 head.stream()
                         .filter(it -> hasOneWine(it.poolId()))
-                        .map(it -> update(it.poolId(), it.person(), "WAITLISTED", it.position(), at))
+                        .map(it ->
+                                update(it.poolId(), it.person(), "WAITLISTED", it.position(), at))
                         .toList());
     }
 

@@ -84,7 +84,10 @@ class JdbcSaleRepository implements SaleRepository {
                                     "payment_window_seconds",
                                     "bigint",
                                     it -> seconds(it.plan().paymentWindow())),
-                            column("payment_methods", "jsonb", it -> json(it.plan().paymentMethods())),
+                            column(
+                                    "payment_methods",
+                                    "jsonb",
+                                    it -> json(it.plan().paymentMethods())),
                             column(
                                     "lottery_seconds",
                                     "bigint",
@@ -112,7 +115,10 @@ class JdbcSaleRepository implements SaleRepository {
                             column("status", "text", Sale::status),
                             column("opens_at", "timestamptz", Sale::opensAt),
                             column("leftover", "text", it -> it.leftover().to()),
-                            column("target_release_id", "uuid", it -> it.leftover().targetReleaseId()),
+                            column(
+                                    "target_release_id",
+                                    "uuid",
+                                    it -> it.leftover().targetReleaseId()),
                             column("target_release_item_id", "uuid", it -> it.leftover().itemId()),
                             column("requests", "integer", Sale::requests),
                             column("grows_to", "integer", Sale::growsTo),

@@ -5,8 +5,8 @@ import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Compares sales with their entries and orders. All change in one transaction, so only the polling job
-/// needs a grace period.
+/// Compares sales with their entries and orders. All change in one transaction, so only the polling
+/// job needs a grace period.
 @Configuration(proxyBeanMethods = false)
 class SaleInvariants {
 

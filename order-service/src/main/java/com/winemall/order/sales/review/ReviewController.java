@@ -165,9 +165,7 @@ class ReviewController {
             @Nullable String clearedBy) {
 
         static ReviewedOrder of(
-                Order order,
-                ReviewRepository.Row row,
-                Map<CustomerId, UserClient.User> people) {
+                Order order, ReviewRepository.Row row, Map<CustomerId, UserClient.User> people) {
             var user = people.get(order.customerId());
             var fulfilment = order.fulfilment();
             return new ReviewedOrder(

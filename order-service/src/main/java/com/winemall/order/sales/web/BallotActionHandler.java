@@ -101,7 +101,9 @@ class BallotActionHandler implements CustomerActionHandler {
                         .flatMap(it -> Stream.ofNullable(it.orderId()))
                         .max(Comparator.comparing(OrderId::value));
         var withoutOrder =
-                progress.hasBeenDrawn() ? EntryView.Outcome.WAITLISTED : EntryView.Outcome.IN_LOTTERY;
+                progress.hasBeenDrawn()
+                        ? EntryView.Outcome.WAITLISTED
+                        : EntryView.Outcome.IN_LOTTERY;
         return EntryView.inBallot(
                 newest.isPresent() ? EntryView.Outcome.ADMITTED : withoutOrder,
                 newest.orElse(null),

@@ -31,7 +31,8 @@ interface CustomerActionHandler {
     /// @param quantity the number of units requested; 0 if there is no request
     /// @param granted the number of units granted, if any
     /// @param orderId the ID of the most recent order placed for the request
-    record OwnAllocationRequest(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {
+    record OwnAllocationRequest(
+            int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {
 
         static final OwnAllocationRequest NONE = pending(0);
 

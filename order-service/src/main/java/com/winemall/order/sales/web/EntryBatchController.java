@@ -24,9 +24,7 @@ class EntryBatchController {
 
     @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/entries")
-    void enter(
-            @RequestBody EntryBatchHandler.Batch batch,
-            HttpServletResponse response)
+    void enter(@RequestBody EntryBatchHandler.Batch batch, HttpServletResponse response)
             throws IOException {
         batches.answer(batch, entries, response);
     }

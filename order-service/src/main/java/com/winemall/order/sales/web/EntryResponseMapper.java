@@ -38,7 +38,8 @@ class EntryResponseMapper {
             case AdmissionResult.Admitted it ->
                     ResponseEntity.created(URI.create("/api/orders/" + it.admission().reference()))
                             .body(admitted(offer, it));
-            case AdmissionResult.Waitlisted it -> ResponseEntity.accepted().body(waitlisted(offer, it));
+            case AdmissionResult.Waitlisted it ->
+                    ResponseEntity.accepted().body(waitlisted(offer, it));
             case AdmissionResult.Queued(var position, var ticket, var wait) -> {
                 var view = EntryView.queued(position, ticket, wait);
                 yield ResponseEntity.accepted()

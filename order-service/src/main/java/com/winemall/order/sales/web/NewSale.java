@@ -224,7 +224,9 @@ record NewSale(
                 paymentWindow,
                 Objects.requireNonNullElse(safeguards, Safeguards.NONE),
                 message,
-                paymentMethods == null ? List.of() : PaymentMethodForm.offered("paymentMethods", paymentMethods),
+                paymentMethods == null
+                        ? List.of()
+                        : PaymentMethodForm.offered("paymentMethods", paymentMethods),
                 Objects.requireNonNullElse(minimumBottles, 0),
                 ballot == null ? null : ballot.terms(beacon));
     }

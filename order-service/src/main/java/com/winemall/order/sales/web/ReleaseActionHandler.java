@@ -84,7 +84,8 @@ class ReleaseActionHandler implements CustomerActionHandler {
     public OwnAllocationRequest requestOf(Sale release, Caller caller) {
         return requests.find(release.id(), caller.id())
                 .map(request ->
-                        new OwnAllocationRequest(request.quantity(), request.granted(), request.orderId()))
+                        new OwnAllocationRequest(
+                                request.quantity(), request.granted(), request.orderId()))
                 .orElse(OwnAllocationRequest.NONE);
     }
 
@@ -107,7 +108,8 @@ class ReleaseActionHandler implements CustomerActionHandler {
     public void withdrawRequest(Sale release, Caller caller) {
         requests.remove(release.id(), caller.id());
         if (requests.find(release.id(), caller.id()).isPresent()) {
-            throw new ProblemException(SaleProblem.ALLOCATION_REQUEST_GRANTED, "Cancel the order instead");
+            throw new ProblemException(
+                    SaleProblem.ALLOCATION_REQUEST_GRANTED, "Cancel the order instead");
         }
     }
 }

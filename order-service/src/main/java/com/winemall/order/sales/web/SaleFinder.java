@@ -88,7 +88,8 @@ public class SaleFinder {
     public Leftover requireValid(Leftover leftover, SalePlan plan, String path) {
         var targetRelease = leftover.targetReleaseId();
         if ((leftover.to() == Leftover.Destination.RELEASE) != (targetRelease != null)) {
-            throw ProblemException.invalid(path + "targetReleaseId", "is for RELEASE, which requires it");
+            throw ProblemException.invalid(
+                    path + "targetReleaseId", "is for RELEASE, which requires it");
         }
         if (targetRelease == null) {
             return leftover;

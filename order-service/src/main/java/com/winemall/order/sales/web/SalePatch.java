@@ -120,7 +120,8 @@ record SalePatch(
                 message == null ? plan.message() : message.orElse(null),
                 paymentMethods == null
                         ? plan.paymentMethods()
-                        : PaymentMethodForm.offered("paymentMethods", paymentMethods.orElse(List.of())),
+                        : PaymentMethodForm.offered(
+                                "paymentMethods", paymentMethods.orElse(List.of())),
                 minimumBottles == null ? plan.minimumBottles() : minimumBottles.orElse(0),
                 ballot == null ? plan.ballot() : ballot.terms(beacon));
     }

@@ -35,12 +35,13 @@ public interface SaleProblem {
     Problem INELIGIBLE = new Problem("INELIGIBLE", 403, "You cannot take part in this sale");
     Problem INVALID_TICKET =
             new Problem("INVALID_TICKET", 400, "The entry queue ticket is invalid");
-    Problem ENTRY_NOT_FOUND =
-            new Problem("ENTRY_NOT_FOUND", 404, "You have not entered this sale");
+    Problem ENTRY_NOT_FOUND = new Problem("ENTRY_NOT_FOUND", 404, "You have not entered this sale");
     Problem SALE_NOT_CLOSED =
             new Problem("SALE_NOT_CLOSED", 409, "The sale has not returned its units yet");
-    Problem ALLOCATION_REQUEST_NOT_FOUND = new Problem("ALLOCATION_REQUEST_NOT_FOUND", 404, "Request not found");
-    Problem ALLOCATION_REQUEST_GRANTED = new Problem("ALLOCATION_REQUEST_GRANTED", 409, "The request has been granted");
+    Problem ALLOCATION_REQUEST_NOT_FOUND =
+            new Problem("ALLOCATION_REQUEST_NOT_FOUND", 404, "Request not found");
+    Problem ALLOCATION_REQUEST_GRANTED =
+            new Problem("ALLOCATION_REQUEST_GRANTED", 409, "The request has been granted");
     Problem CUSTOMER_OWES_PAYMENTS =
             new Problem("CUSTOMER_OWES_PAYMENTS", 409, "The customer has too many unpaid orders");
     Problem NOT_WAITING = new Problem("NOT_WAITING", 404, "You have no waiting entry");

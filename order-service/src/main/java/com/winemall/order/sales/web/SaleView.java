@@ -83,7 +83,8 @@ record SaleView(
     ///   sale is open
     /// @param status the sale status of this wine
     /// @param missing the additional units needed before the sale can open
-    /// @param cancellationMessage the merchant's cancellation message; present only after cancellation
+    /// @param cancellationMessage the merchant's cancellation message; present only after
+    ///   cancellation
     record SaleItem(
             ProductId productId,
             int quantity,

@@ -207,7 +207,8 @@ public class SaleViewAssembler {
             case SaleRefusal.LessThanTaken(_, var taken) ->
                     ProblemException.invalid("quantity", "must be at least " + taken);
             case SaleRefusal.RequestGranted _ ->
-                    new ProblemException(SaleProblem.ALLOCATION_REQUEST_GRANTED, "Cancel the order instead");
+                    new ProblemException(
+                            SaleProblem.ALLOCATION_REQUEST_GRANTED, "Cancel the order instead");
         };
     }
 }

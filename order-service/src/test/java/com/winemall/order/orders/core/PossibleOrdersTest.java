@@ -155,7 +155,10 @@ class PossibleOrdersTest {
         var choice =
                 new OfflinePaymentRules.Choice(
                         method, Duration.ofDays(3), "012345", null, null, null, null);
-        var it = anOrder(wanted).paymentRequested().then(locked -> locked.offlinePayment().choose(choice));
+        var it =
+                anOrder(wanted)
+                        .paymentRequested()
+                        .then(locked -> locked.offlinePayment().choose(choice));
         var command = it.batch.commands().getLast();
         return it.then(locked ->
                 locked.extension()

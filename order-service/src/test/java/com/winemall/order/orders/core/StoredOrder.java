@@ -9,9 +9,9 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
@@ -384,7 +384,8 @@ public final class StoredOrder {
     /// Returns the id of the withdrawal.
     public UUID announce(ProductId wine, int quantity) {
         var outcome =
-                change(it -> it.withdrawals().request(wine, quantity, WithdrawalReason.CHANGED_MIND));
+                change(it ->
+                        it.withdrawals().request(wine, quantity, WithdrawalReason.CHANGED_MIND));
         return ((WithdrawalRules.Outcome.Done) outcome).withdrawal().id();
     }
 

@@ -78,7 +78,8 @@ class NewFulfilmentTest {
         "FR, +1 201-555-0123"
     })
     void a_phone_number_is_dialled_at_the_address_or_at_the_shop(String country, String phone) {
-        var address = new NewFulfilment.NewAddress("Kim", phone, "63 122", "1", null, null, country);
+        var address =
+                new NewFulfilment.NewAddress("Kim", phone, "63 122", "1", null, null, country);
 
         assertThat(address.delivery(null, FLAT, "KR", "").address())
                 .isEqualTo(new Fulfilment.Address("Kim", phone, "63122", "1", null, country));

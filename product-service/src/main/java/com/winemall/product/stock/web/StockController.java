@@ -116,7 +116,8 @@ class StockController {
     @RolesAllowed("CELLAR")
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 SALE_NOT_PLANNED"})
     @PostMapping("/receipts")
-    StockView receive(Caller caller, @PathVariable UUID id, @Valid @RequestBody StockReceipt receipt) {
+    StockView receive(
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody StockReceipt receipt) {
         return transaction.execute(_ -> received(id, receipt, caller));
     }
 

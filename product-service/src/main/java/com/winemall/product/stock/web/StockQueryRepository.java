@@ -185,8 +185,8 @@ class StockQueryRepository {
     /// A stock ledger entry.
     ///
     /// @param id the movement ID
-    /// @param kind the movement type. `POS` is a POS sale; `SHORT` is stock taken from paid
-    ///   orders for a POS sale, or returned to them if negative
+    /// @param kind the movement type. `POS` is a POS sale; `SHORT` is stock taken from paid orders
+    ///   for a POS sale, or returned to them if negative
     /// @param quantity the change in units on hand
     /// @param reference the reference of the cause, such as an order or receipt
     /// @param reason the reason for a correction

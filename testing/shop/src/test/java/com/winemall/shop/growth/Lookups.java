@@ -45,7 +45,10 @@ final class Lookups {
     }
 
     List<Request> requests() {
-        var paths = YAMLMapper.shared().readTree(Path.of("../../docs/reference/openapi.yaml")).get("paths");
+        var paths =
+                YAMLMapper.shared()
+                        .readTree(Path.of("../../docs/reference/openapi.yaml"))
+                        .get("paths");
         return paths.propertyStream()
                 .filter(path -> path.getValue().has("get"))
                 .flatMap(path -> requests(path.getKey(), path.getValue().get("get")))

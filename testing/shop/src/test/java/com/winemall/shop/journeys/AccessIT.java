@@ -19,7 +19,10 @@ class AccessIT extends Journey {
         shop.advanceClock(Duration.ofMinutes(6));
         var settings = merchant.read("/api/settings").get("settings");
         var methods = settings.get("paymentMethods").asObject();
-        methods.putObject("account").put("bank", "Bank").put("number", number).put("holder", "Cave");
+        methods.putObject("account")
+                .put("bank", "Bank")
+                .put("number", number)
+                .put("holder", "Cave");
         var edit = Map.of("basedOn", settings.get("version"), "value", methods);
 
         var refusal = shop.gateway().put("/api/settings/payment-methods", stolen, edit);

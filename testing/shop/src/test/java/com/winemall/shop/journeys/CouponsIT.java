@@ -105,7 +105,8 @@ class CouponsIT extends Journey {
         var first = crowd.get(positions.indexOf(1));
         first.awaitEmails("COUPON_ARRIVED");
         assertThat(outcomeOf(first.claim(campaign))).isEqualTo("ASSIGNED");
-        assertThat(outcomeOf(crowd.get(positions.indexOf(2)).claim(campaign))).isEqualTo("WAITLISTED");
+        assertThat(outcomeOf(crowd.get(positions.indexOf(2)).claim(campaign)))
+                .isEqualTo("WAITLISTED");
     }
 
     /// Claims a coupon of a new campaign, and returns it as a field of an order.

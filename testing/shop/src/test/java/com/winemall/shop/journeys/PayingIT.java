@@ -277,7 +277,9 @@ class PayingIT extends Journey {
         merchant.offerAllPaymentMethods();
         var shopper = shop.newShopper();
         var order = shopper.order(wine, 1);
-        shopper.login().put(order.path() + "/payment-method", Map.of("method", "TRANSFER")).expect(200);
+        shopper.login()
+                .put(order.path() + "/payment-method", Map.of("method", "TRANSFER"))
+                .expect(200);
         shopper.awaitEmails("PAYMENT_INSTRUCTIONS");
         return order;
     }

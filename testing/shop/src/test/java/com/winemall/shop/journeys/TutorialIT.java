@@ -46,7 +46,8 @@ class TutorialIT extends Journey {
         // The first order of a JVM can take longer than the tutorial's requests wait.
         shop.newShopper().buy(merchant.addWine(1), 1);
         merchant.addWine(6, Map.of("name", WINE));
-        eventually().until(() -> !merchant.read("/api/products?q=" + WINE).get("content").isEmpty());
+        eventually()
+                .until(() -> !merchant.read("/api/products?q=" + WINE).get("content").isEmpty());
         var tutorial =
                 Files.readString(TUTORIAL)
                         .replace("localhost:8080", shop.url().getAuthority())

@@ -21,6 +21,8 @@ public final class SimulatedEmails {
 
     /// Returns the cause of that email. A cause has at most one email of each kind.
     public static String causeOf(Message message) {
-        return message instanceof OrderEvent event ? OrderEmailCauses.causeOf(event) : message.key();
+        return message instanceof OrderEvent event
+                ? OrderEmailCauses.causeOf(event)
+                : message.key();
     }
 }

@@ -19,7 +19,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import tools.jackson.databind.JsonNode;
 
-/// The first administrator of a shop that has no simulators, and so demands two-factor authentication.
+/// The first administrator of a shop that has no simulators, and so demands two-factor
+/// authentication.
 final class Merchant {
 
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
@@ -108,7 +109,8 @@ final class Merchant {
         var path =
                 "/api/orders/" + post("/api/orders", order).expect(202).body().get("id").asString();
         awaitStatus(path, "NOTPAYED");
-        var chosen = shop.put(path + "/payment-method", token, Map.of("method", "TRANSFER")).expect(200);
+        var chosen =
+                shop.put(path + "/payment-method", token, Map.of("method", "TRANSFER")).expect(200);
         var money =
                 Map.of(
                         "id",

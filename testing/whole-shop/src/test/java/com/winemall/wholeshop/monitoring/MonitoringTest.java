@@ -37,7 +37,11 @@ class MonitoringTest {
                         alert("NotNamed", "docs/operations/runbook.md#service-down"),
                         alert("NoRunbook", "null"),
                         alert("Fine", "docs/operations/runbook.md#service-down"),
-                        new Alert("Unclear", "up", "shrug", "docs/operations/runbook.md#service-down"));
+                        new Alert(
+                                "Unclear",
+                                "up",
+                                "shrug",
+                                "docs/operations/runbook.md#service-down"));
 
         assertThat(planted.helpless())
                 .containsExactly(

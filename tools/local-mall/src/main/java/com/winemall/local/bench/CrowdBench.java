@@ -238,8 +238,8 @@ public final class CrowdBench {
                 after.generatorSince(before).toMillis() / millis);
     }
 
-    /// Divides all that the mall has used since that moment, so its compilers, its scheduled tasks and its
-    /// emails count, too.
+    /// Divides all that the mall has used since that moment, so its compilers, its scheduled tasks
+    /// and its emails count, too.
     private void printCpu(String title, Costs before, int times) {
         var after = Costs.now(parts);
         double divisor = Math.max(times, 1);

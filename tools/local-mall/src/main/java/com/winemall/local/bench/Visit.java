@@ -161,7 +161,8 @@ final class Visit {
         tab.idleUntil(clickAt);
         var answer = enter();
         boolean hasWon = answer.status() == 201;
-        if (!hasWon && !answer.body().contains(answer.status() == 409 ? "SOLD_OUT" : "WAITLISTED")) {
+        if (!hasWon
+                && !answer.body().contains(answer.status() == 409 ? "SOLD_OUT" : "WAITLISTED")) {
             throw new IllegalStateException(
                     "entry returned " + answer.status() + " " + field(answer.body(), "code"));
         }

@@ -10,13 +10,13 @@ import com.winemall.local.client.SignUpClient;
 import com.winemall.local.demo.AllocationDemo;
 import com.winemall.local.demo.BallotDemo;
 import com.winemall.local.demo.BotsDemo;
-import com.winemall.local.demo.PosDemo;
 import com.winemall.local.demo.CouponDemo;
 import com.winemall.local.demo.InvoicesDemo;
 import com.winemall.local.demo.OrderDemo;
 import com.winemall.local.demo.PickupDemo;
-import com.winemall.local.demo.ReplenishmentDemo;
+import com.winemall.local.demo.PosDemo;
 import com.winemall.local.demo.ReleaseDemo;
+import com.winemall.local.demo.ReplenishmentDemo;
 import com.winemall.local.demo.SoakDemo;
 import com.winemall.local.demo.VerifyBallotScript;
 import com.winemall.local.parts.JvmUsage;
@@ -51,8 +51,8 @@ import picocli.CommandLine.Spec;
         })
 public final class DemoCommand implements Callable<Integer> {
 
-    /// Long enough for all customers of the sale to get an answer, and for the admitted to
-    /// pay, on a slow machine.
+    /// Long enough for all customers of the sale to get an answer, and for the admitted to pay, on
+    /// a slow machine.
     private static final Duration RUSH_WINDOW = Duration.ofMinutes(3);
 
     @Option(names = "--gateway", description = "Gateway URL of another mall.")
@@ -148,8 +148,7 @@ public final class DemoCommand implements Callable<Integer> {
         var admin = context.adminToken();
         boolean allHold;
         try (var settings = DemoSettings.withWindow(context, RUSH_WINDOW, out())) {
-            allHold =
-                    new ReleaseDemo(context.mall(), admin, settings.paymentWindow(), out()).run();
+            allHold = new ReleaseDemo(context.mall(), admin, settings.paymentWindow(), out()).run();
         }
         return verdict(allHold);
     }

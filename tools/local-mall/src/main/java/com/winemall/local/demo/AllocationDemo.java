@@ -140,8 +140,7 @@ public final class AllocationDemo extends Demo {
                 "a list of 500 bottles is refused",
                 409,
                 mall.put(sale("/allocations"), admin, list(_ -> 1)).status());
-        mall.put(sale("/allocations"), admin, list(i -> i < 100 ? 2 : i < 195 ? 1 : 0))
-                .expect(200);
+        mall.put(sale("/allocations"), admin, list(i -> i < 100 ? 2 : i < 195 ? 1 : 0)).expect(200);
         var friend = customers.getLast();
         var given =
                 mall.post(
@@ -238,7 +237,8 @@ public final class AllocationDemo extends Demo {
     }
 
     private void request(Customer customer) {
-        mall.put(sale("/allocation-requests/me"), customer.accessToken(), Map.of("quantity", 1)).expect(200);
+        mall.put(sale("/allocation-requests/me"), customer.accessToken(), Map.of("quantity", 1))
+                .expect(200);
     }
 
     private void buy(Customer customer, int bottles, Runnable ordered) {
@@ -256,7 +256,9 @@ public final class AllocationDemo extends Demo {
     private void payTheRequest(Customer customer) {
         payByCard(
                 customer,
-                get(sale("/allocation-requests/me"), customer.accessToken()).get("orderId").asString());
+                get(sale("/allocation-requests/me"), customer.accessToken())
+                        .get("orderId")
+                        .asString());
     }
 
     private static void atOnce(List<Customer> some, Consumer<Customer> action) {

@@ -128,7 +128,11 @@ public final class InvoicesDemo extends Demo {
         var path = "/api/orders/" + id;
         persist(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
         var order =
-                persist(() -> mall.put(path + "/payment-method", token, Map.of("method", "TRANSFER")))
+                persist(() ->
+                                mall.put(
+                                        path + "/payment-method",
+                                        token,
+                                        Map.of("method", "TRANSFER")))
                         .expect(200)
                         .body();
         var reference = get(path + "/payment-methods", token).get("reference").asString();

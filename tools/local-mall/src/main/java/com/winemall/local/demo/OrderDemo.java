@@ -173,8 +173,8 @@ public final class OrderDemo extends Demo {
                 .count();
     }
 
-    /// Counts the emails in the mailbox to these customers, without those that confirm a new
-    /// user's address.
+    /// Counts the emails in the mailbox to these customers, without those that confirm a new user's
+    /// address.
     private long emails(Crowd crowd) {
         var theirs = crowd.customers().stream().map(Customer::email).collect(toSet());
         return mailbox.newest(2 * EMAILS).stream()

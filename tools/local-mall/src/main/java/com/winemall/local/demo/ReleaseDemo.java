@@ -16,8 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
-/// 5,000 customers enter a sale of 100 bottles in the same second, each twice. Half of the
-/// admitted pay. The bottles of the others go to the waitlist, in order. Then the sale closes.
+/// 5,000 customers enter a sale of 100 bottles in the same second, each twice. Half of the admitted
+/// pay. The bottles of the others go to the waitlist, in order. Then the sale closes.
 public final class ReleaseDemo extends Demo {
 
     private static final int CUSTOMERS = 5_000;
@@ -60,9 +60,7 @@ public final class ReleaseDemo extends Demo {
 
         step("The release closes.");
         mall.post("/api/sales/" + sale + "/close", admin, Map.of()).expect(200);
-        await(
-                "the release is closed",
-                () -> sale(sale).get("status").asString().equals("CLOSED"));
+        await("the release is closed", () -> sale(sale).get("status").asString().equals("CLOSED"));
         checkTotals(wine, sale);
         return finish();
     }
@@ -123,8 +121,7 @@ public final class ReleaseDemo extends Demo {
     /// The n-th returned bottle went to the n-th customer on the waitlist.
     private Duration slowestOffer(List<ClickResult> unpaid, List<ClickResult> next, String sale) {
         var ended = unpaid.stream().map(result -> at(order(result), "updatedAt")).sorted().toList();
-        var served =
-                next.stream().map(result -> at(order(now(sale, result)), "placedAt")).toList();
+        var served = next.stream().map(result -> at(order(now(sale, result)), "placedAt")).toList();
         return IntStream.range(0, FREED)
                 .mapToObj(i -> Duration.between(ended.get(i), served.get(i)))
                 .max(Comparator.naturalOrder())

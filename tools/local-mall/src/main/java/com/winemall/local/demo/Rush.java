@@ -97,8 +97,8 @@ final class Rush {
         return results.size();
     }
 
-    /// Enters the sale. Repeats the request when the entry queue or a 503 asks for it, and after
-    /// a lost connection.
+    /// Enters the sale. Repeats the request when the entry queue or a 503 asks for it, and after a
+    /// lost connection.
     private void click(Customer customer) {
         // The same key for each repetition, so that it gets the answer that was lost.
         Map<String, String> headers = new HashMap<>();

@@ -180,7 +180,9 @@ final class JvmLauncher {
         // Kafka starts at the same time. A service that did not wait for it would create no topics.
         command.add("--spring.kafka.admin.operation-timeout=30s");
         command.add("--winemall.orders.payment-window=" + settings.paymentWindow());
-        command.add("--winemall.orders.unattended-payment-window=" + settings.unattendedPaymentWindow());
+        command.add(
+                "--winemall.orders.unattended-payment-window="
+                        + settings.unattendedPaymentWindow());
 
         command.add("--winemall.shop.adult-check=" + settings.adultCheck());
         // An argument would override the variable, which the services inherit.

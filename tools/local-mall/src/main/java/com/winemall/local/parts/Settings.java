@@ -44,7 +44,8 @@ public record Settings(
     }
 
     public Settings withPaymentWindow(Duration other) {
-        return new Settings(port, other, unattendedPaymentWindow, limits, adultCheck, oneProcess, scale);
+        return new Settings(
+                port, other, unattendedPaymentWindow, limits, adultCheck, oneProcess, scale);
     }
 
     public Settings withProductionLimits() {
@@ -59,7 +60,8 @@ public record Settings(
     }
 
     public Settings withOneProcess(boolean one) {
-        return new Settings(port, paymentWindow, unattendedPaymentWindow, limits, adultCheck, one, scale);
+        return new Settings(
+                port, paymentWindow, unattendedPaymentWindow, limits, adultCheck, one, scale);
     }
 
     public Settings withInstances(String service, int count) {
@@ -70,7 +72,13 @@ public record Settings(
             other.put(service, count);
         }
         return new Settings(
-                port, paymentWindow, unattendedPaymentWindow, limits, adultCheck, oneProcess, other);
+                port,
+                paymentWindow,
+                unattendedPaymentWindow,
+                limits,
+                adultCheck,
+                oneProcess,
+                other);
     }
 
     public int instances(String service) {

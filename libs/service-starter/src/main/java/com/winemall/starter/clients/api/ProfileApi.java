@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// The public user-service endpoint that returns a user's profile. Unlike [UserLookupApi], it
-/// is open to every staff role.
+/// The public user-service endpoint that returns a user's profile. Unlike [UserLookupApi], it is
+/// open to every staff role.
 @ReadTimeout(seconds = 4)
 public interface ProfileApi {
 

@@ -115,8 +115,8 @@ class DataLossDetector extends Worker {
         stopWithin(Duration.ZERO);
     }
 
-    /// Starts before consumers, scheduled tasks and the web server, so that none of them works on a database
-    /// without knowing about its data loss.
+    /// Starts before consumers, scheduled tasks and the web server, so that none of them works on a
+    /// database without knowing about its data loss.
     @Override
     public int getPhase() {
         return Integer.MIN_VALUE;

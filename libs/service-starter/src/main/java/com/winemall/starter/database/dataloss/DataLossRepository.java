@@ -27,7 +27,9 @@ class DataLossRepository {
     }
 
     boolean hasHeartbeats() {
-        return jdbc.sql("select exists (select from database_heartbeat)").query(Boolean.class).single();
+        return jdbc.sql("select exists (select from database_heartbeat)")
+                .query(Boolean.class)
+                .single();
     }
 
     /// Writes a heartbeat, provided that the database has an earlier one.
@@ -79,7 +81,8 @@ class DataLossRepository {
     }
 
     Optional<Instant> lastNoticedAt() {
-        return jdbc.sql("select noticed_at from database_data_loss order by noticed_at desc limit 1")
+        return jdbc.sql(
+                        "select noticed_at from database_data_loss order by noticed_at desc limit 1")
                 .query((row, _) -> instant(row, "noticed_at"))
                 .optional();
     }

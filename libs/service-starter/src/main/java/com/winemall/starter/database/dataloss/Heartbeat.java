@@ -11,8 +11,8 @@ import java.util.UUID;
 /// @param at the time by the database's clock
 record Heartbeat(UUID instance, Writer writer, long number, Instant at) {
 
-    /// Each writer has a row of its own, so that the scheduled task and a consumer never wait for each
-    /// other.
+    /// Each writer has a row of its own, so that the scheduled task and a consumer never wait for
+    /// each other.
     enum Writer {
         SCHEDULER,
         CONSUMER

@@ -119,7 +119,10 @@ public class HeartbeatTopicClient implements DisposableBean {
 
     /// @param database the database identity
     record Published(
-            UUID database, Heartbeat heartbeat, boolean hasOpenLoss, @Nullable Instant lastLossAt) {}
+            UUID database,
+            Heartbeat heartbeat,
+            boolean hasOpenLoss,
+            @Nullable Instant lastLossAt) {}
 
     /// @param isOpen whether the database has an open [DataLoss]
     /// @param lastNoticedAt the detection time of the last loss; see

@@ -30,11 +30,7 @@ public record DeadLetter(UUID id, DeadRecord record, Status status, List<Action>
     /// @param reason why the operator discarded the message
     /// @param error why the redrive failed
     public record Action(
-            Kind kind,
-            String by,
-            Instant at,
-            @Nullable String reason,
-            @Nullable String error) {
+            Kind kind, String by, Instant at, @Nullable String reason, @Nullable String error) {
 
         static Action redriven(String by, Instant at) {
             return new Action(Kind.REDRIVE, by, at, null, null);

@@ -155,7 +155,8 @@ class DataLossIT {
 
         failOverTo(other);
         migrate();
-        jdbc.sql("insert into database_heartbeat values (gen_random_uuid(), 'SCHEDULER', 1)").update();
+        jdbc.sql("insert into database_heartbeat values (gen_random_uuid(), 'SCHEDULER', 1)")
+                .update();
 
         assertThat(new Instance().poll()).isFalse();
     }

@@ -3,8 +3,8 @@ package com.winemall.starter.database.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;
 import java.time.Instant;

@@ -17,8 +17,8 @@ public enum FulfilmentHold {
     /// finding is repaired or acknowledged. The holds above take precedence.
     IN_DOUBT,
 
-    /// Bottles of the order were sold at the POS. The hold ends when bottles come in, or when
-    /// this or another paid order gives them up. The holds above take precedence.
+    /// Bottles of the order were sold at the POS. The hold ends when bottles come in, or when this
+    /// or another paid order gives them up. The holds above take precedence.
     SHORT,
 
     /// Staff have withdrawn an entry of money that had paid the order. The hold ends when the

@@ -144,7 +144,8 @@ public final class Handover {
 
     private void setPendingPickup(@Nullable Pickup next) {
         if (state.offlinePayment != null) {
-            revision.edit(Change.INTERNAL).offlinePayment = state.offlinePayment.withPendingPickup(next);
+            revision.edit(Change.INTERNAL).offlinePayment =
+                    state.offlinePayment.withPendingPickup(next);
         }
     }
 
@@ -154,10 +155,12 @@ public final class Handover {
         if (state.status == OrderStatus.READY) {
             return state.pickup;
         }
-        var pendingPickup = state.offlinePayment == null ? null : state.offlinePayment.pendingPickup();
+        var pendingPickup =
+                state.offlinePayment == null ? null : state.offlinePayment.pendingPickup();
         return pendingPickup == null || state.status.isEnded() || state.status.isUndecided()
                 ? null
-                : pendingPickup.in(Objects.requireNonNull(storeId()))
+                : pendingPickup
+                        .in(Objects.requireNonNull(storeId()))
                         .until(Objects.requireNonNull(state.paymentDueAt));
     }
 

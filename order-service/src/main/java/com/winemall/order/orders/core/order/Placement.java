@@ -23,8 +23,8 @@ public record Placement(
     ///
     /// @param saleId the sale from whose allotment the order draws; absent if it draws from the
     ///   stock
-    /// @param unattendedPaymentWindow the time to pay if the customer may be away; absent for the shop's
-    ///   default
+    /// @param unattendedPaymentWindow the time to pay if the customer may be away; absent for the
+    ///   shop's default
     /// @param minimumBottles the sale's minimum bottles per order; 0 for no minimum
     public record Terms(
             OrderOrigin origin,

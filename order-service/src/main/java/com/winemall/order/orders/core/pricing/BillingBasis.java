@@ -8,7 +8,8 @@ import java.util.List;
 /// of event order. Amounts are in minor units.
 ///
 /// @param promoCodeMinimum the coupon's minimum subtotal; 0 if there is none
-/// @param promoCodeLapsed whether the coupon was returned, because the order lost all of its discount
+/// @param promoCodeLapsed whether the coupon was returned, because the order lost all of its
+///   discount
 /// @param sent whether the order's delivery rate applies
 /// @param lines the inputs per line, in bill order. They are stored only once the bill changes
 /// @param goodwill the goodwill refunds for the whole order
@@ -74,7 +75,13 @@ public record BillingBasis(
 
     public BillingBasis withSent(boolean isSent) {
         return new BillingBasis(
-                promoCodeMinimum, promoCodeLapsed, isSent, lines, goodwill, deliveryGoodwill, deducted);
+                promoCodeMinimum,
+                promoCodeLapsed,
+                isSent,
+                lines,
+                goodwill,
+                deliveryGoodwill,
+                deducted);
     }
 
     public BillingBasis withPromoCodeLapsed(boolean hasLapsed) {
@@ -95,7 +102,13 @@ public record BillingBasis(
 
     private BillingBasis with(List<Line> next) {
         return new BillingBasis(
-                promoCodeMinimum, promoCodeLapsed, sent, next, goodwill, deliveryGoodwill, deducted);
+                promoCodeMinimum,
+                promoCodeLapsed,
+                sent,
+                next,
+                goodwill,
+                deliveryGoodwill,
+                deducted);
     }
 
     public boolean keepsNothing() {

@@ -68,7 +68,8 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                             .formatted(order.billing().bottlesToKeep()));
         }
         var withdrawn = withdrawals().announcedAmong(split.removedUnits());
-        var difference = without(split, withdrawn, isCustomer ? WithdrawalReason.CHANGED_MIND : null);
+        var difference =
+                without(split, withdrawn, isCustomer ? WithdrawalReason.CHANGED_MIND : null);
         if (!isPaid && difference.billAfter().total() < batch.settings.payments().chargeMin()) {
             return notPossible("The rest would cost too little to be paid. Cancel the whole order");
         }
@@ -198,7 +199,8 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return LineSplit.of(order.lines(), lines)
                 .map(it ->
                         payment != null && endsWith(it)
-                                ? ending(it, payment.rest(), reason == WithdrawalReason.CHANGED_MIND)
+                                ? ending(
+                                        it, payment.rest(), reason == WithdrawalReason.CHANGED_MIND)
                                 : without(it, withdrawn(it, besideWithdrawals), reason))
                 .map(BillChange::quote);
     }
@@ -261,7 +263,8 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
     /// An order that ends is refunded in full. Only if that is its customer's request does it go on
     /// paying the delivery that the rest of its box needs.
     private BillChange ending(LineSplit split, long rest, boolean isCustomersChoice) {
-        var worth = without(split, List.of(), isCustomersChoice ? WithdrawalReason.CHANGED_MIND : null);
+        var worth =
+                without(split, List.of(), isCustomersChoice ? WithdrawalReason.CHANGED_MIND : null);
         long forBox = isCustomersChoice ? worth.billAfter().total() : 0;
         return worth.refunding(rest - forBox, new AmountFor.WholeOrder()).orElseThrow();
     }

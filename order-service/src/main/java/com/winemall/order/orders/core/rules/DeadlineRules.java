@@ -50,7 +50,8 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         }
         var window =
                 Objects.requireNonNullElse(
-                        order.unattendedPaymentWindow(), batch.settings.timesToPay().unattendedPaymentWindow());
+                        order.unattendedPaymentWindow(),
+                        batch.settings.timesToPay().unattendedPaymentWindow());
         var from =
                 Collections.min(
                         List.of(

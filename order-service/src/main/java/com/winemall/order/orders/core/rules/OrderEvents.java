@@ -1,14 +1,14 @@
 package com.winemall.order.orders.core.rules;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
-import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
@@ -36,7 +36,8 @@ final class OrderEvents {
     static OrderEvent.OrderPlaced placed(Order order, OrderSettings settings) {
         var times = settings.timesToPay();
         var unattendedPaymentWindow =
-                Objects.requireNonNullElse(order.unattendedPaymentWindow(), times.unattendedPaymentWindow());
+                Objects.requireNonNullElse(
+                        order.unattendedPaymentWindow(), times.unattendedPaymentWindow());
         var rate = order.conditions().delivery();
         boolean isFree = order.replaces() != null;
         boolean isCharged =

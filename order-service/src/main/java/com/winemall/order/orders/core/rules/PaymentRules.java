@@ -327,7 +327,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
         batch.payments.put(payment.postponed(retryAt, reason, batch.now));
     }
 
-    /// A customer who was at the provider at the deadline may retry, even if the polling job is late.
+    /// A customer who was at the provider at the deadline may retry, even if the polling job is
+    /// late.
     private void declined(Payment payment, String reason) {
         if (order.grace().isAtProvider()) {
             new GraceRules(order, batch).startIfOverdue();

@@ -1,9 +1,9 @@
 package com.winemall.order.orders.core.rules;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
 import com.winemall.order.orders.core.order.Checkout;

@@ -5,8 +5,8 @@ import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderBackordered;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
-import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Bill;
@@ -42,10 +42,7 @@ record SagaOutcomeRules(Order order, OrderBatch batch) {
             // An adjustment does not change the saga's version.
             case OrderStockAdjusted adjusted ->
                     new AdjustmentRules(order, batch).stockSettled(adjusted.orderVersion());
-            case OrderBackordered _,
-                    OrderCompleted _,
-                    OrderStockCommitted _,
-                    OrderCanceled _ -> {}
+            case OrderBackordered _, OrderCompleted _, OrderStockCommitted _, OrderCanceled _ -> {}
         }
     }
 

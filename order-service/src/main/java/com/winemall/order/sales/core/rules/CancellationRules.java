@@ -22,12 +22,13 @@ public record CancellationRules(LockedSale sale) {
     private static final int ORDERS_PER_STEP = 100;
     private static final int CUSTOMERS_PER_STEP = 500;
 
-    /// An order that cannot lose a line yet is selected again, which must not keep the polling job busy.
+    /// An order that cannot lose a line yet is selected again, which must not keep the polling job
+    /// busy.
     private static final Duration STEP_PAUSE = Duration.ofSeconds(1);
 
-    /// Closes the sale, and lets the polling job cancel its orders and tell its customers. All its units
-    /// go back to the stock. A repeated cancellation keeps the first message, cancels what can be
-    /// cancelled by then, and tells no customer twice.
+    /// Closes the sale, and lets the polling job cancel its orders and tell its customers. All its
+    /// units go back to the stock. A repeated cancellation keeps the first message, cancels what
+    /// can be cancelled by then, and tells no customer twice.
     public void cancel(String message) {
         sale.cancellation =
                 sale.cancellation == null

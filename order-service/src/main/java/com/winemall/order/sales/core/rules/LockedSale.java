@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A limited sale in the transaction that has locked it. Its start, its end and the steps of its
-/// polling job are decided here; the other rules are grouped by their subject. The kinds of sales differ
-/// only in their [AdmissionRules] and their [GrantPolicy].
+/// polling job are decided here; the other rules are grouped by their subject. The kinds of sales
+/// differ only in their [AdmissionRules] and their [GrantPolicy].
 ///
 /// The caller stores [#current] and the [#effects]. A rule that refuses has changed nothing.
 public final class LockedSale {

@@ -80,7 +80,8 @@ public record OfferRules(LockedOffer offer) {
             arranged.add(sale);
         }
         for (var removed : offer.keepOnly(arranged)) {
-            // It becomes a deleted offer of its own, whose polling job returns its units. Its position
+            // It becomes a deleted offer of its own, whose polling job returns its units. Its
+            // position
             // tells that it was never an offer to the outside.
             removed.item = new Sale.Item(removed.id, removed.item.position());
             var refusal = removed.cancelling().delete(staff);

@@ -66,7 +66,8 @@ public record PlanRules(LockedSale sale) {
             return SaleRefusal.againstEntrants("endsAt", "The end can only become later");
         }
         if (!next.hasAllMethodsOf(sale.plan)) {
-            return SaleRefusal.againstEntrants("paymentMethods", "Payment methods can only be added");
+            return SaleRefusal.againstEntrants(
+                    "paymentMethods", "Payment methods can only be added");
         }
         // A wine that still lacks its units has taken no entries.
         return sale.status == SaleStatus.OPEN && next.quantity() < sale.plan.quantity()

@@ -9,10 +9,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param to the destination: `SALE` for general sale, `RELEASE` for a release, or `STAFF` to keep
 ///   the units reserved for staff to grant
-/// @param targetReleaseId the ID of the target release, which must sell the same product; `RELEASE` only
+/// @param targetReleaseId the ID of the target release, which must sell the same product; `RELEASE`
+///   only
 /// @param itemId the ID of the target release's item for the product
 public record Leftover(
-        @NotNull Destination to, @Nullable SaleId targetReleaseId, @JsonIgnore @Nullable SaleId itemId) {
+        @NotNull Destination to,
+        @Nullable SaleId targetReleaseId,
+        @JsonIgnore @Nullable SaleId itemId) {
 
     public static final Leftover FOR_SALE = new Leftover(Destination.SALE, null);
 

@@ -137,7 +137,8 @@ public record Sale(
         return cancellation == null ? null : cancellation.message();
     }
 
-    /// Returns this sale without the due time, which changes often and which only the polling job reads.
+    /// Returns this sale without the due time, which changes often and which only the polling job
+    /// reads.
     public Sale withoutDueTime() {
         return new Sale(
                 id,

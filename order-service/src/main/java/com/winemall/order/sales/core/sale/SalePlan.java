@@ -51,8 +51,7 @@ public record SalePlan(
         @Nullable Duration paymentWindow,
         @JsonIgnore Safeguards safeguards,
         @JsonIgnore @Nullable String message,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY)
-                List<OfferedMethod> paymentMethods,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedMethod> paymentMethods,
         @JsonIgnore int minimumBottles,
         @JsonIgnore @Nullable BallotTerms ballot) {
 

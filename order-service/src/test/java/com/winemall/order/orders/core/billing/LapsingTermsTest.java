@@ -35,7 +35,10 @@ class LapsingTermsTest {
         it.cancel(BY_CUSTOMER, BAROLO, 1);
 
         assertThat(it.event(OrderAdjusted.class))
-                .extracting(OrderAdjusted::total, OrderAdjusted::repriced, OrderAdjusted::promoCodeLapsed)
+                .extracting(
+                        OrderAdjusted::total,
+                        OrderAdjusted::repriced,
+                        OrderAdjusted::promoCodeLapsed)
                 .containsExactly(33_000L, 12_000L, true);
         assertThat(it.paying().payment.amount()).isEqualTo(33_000);
     }
@@ -45,7 +48,10 @@ class LapsingTermsTest {
         it.cancel(BY_CUSTOMER, ALMAVIVA, 1);
 
         assertThat(it.event(OrderAdjusted.class))
-                .extracting(OrderAdjusted::total, OrderAdjusted::repriced, OrderAdjusted::promoCodeLapsed)
+                .extracting(
+                        OrderAdjusted::total,
+                        OrderAdjusted::repriced,
+                        OrderAdjusted::promoCodeLapsed)
                 .containsExactly(210_000L, null, false);
     }
 
@@ -124,7 +130,8 @@ class LapsingTermsTest {
         return order.change(locked ->
                         locked.adjustments()
                                 .quoteForCustomer(
-                                        List.of(new OrderLine(wine, 1)), WithdrawalReason.CHANGED_MIND))
+                                        List.of(new OrderLine(wine, 1)),
+                                        WithdrawalReason.CHANGED_MIND))
                 .orElseThrow();
     }
 }

@@ -86,8 +86,7 @@ class OrderBuilderTest {
                 .extracting("state")
                 .usingRecursiveComparison()
                 .ignoringFields(setter.getName())
-                .isEqualTo(
-                        new OrderState(Checkout.NONE, UNPAID.bill(), UNPAID.status(), 2, NOON));
+                .isEqualTo(new OrderState(Checkout.NONE, UNPAID.bill(), UNPAID.status(), 2, NOON));
     }
 
     @Test

@@ -13,14 +13,14 @@ import static com.winemall.order.orders.core.StoredOrder.completed;
 import static com.winemall.order.orders.core.StoredOrder.dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.AdjustedLine;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.AdjustedLine;
-import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
+import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockAdjusted;
 import com.winemall.order.orders.core.StoredOrder;
 import com.winemall.order.orders.core.billing.AdjustOrder;
@@ -305,7 +305,10 @@ class AdjustmentRulesTest {
 
     @Test
     void a_quote_keeps_the_discount_only_for_the_shops_fault_after_the_delivery() {
-        var fault = Stream.of(WithdrawalReason.values()).filter(WithdrawalReason::isShopsFault).toList();
+        var fault =
+                Stream.of(WithdrawalReason.values())
+                        .filter(WithdrawalReason::isShopsFault)
+                        .toList();
         var delivered = withPromoCodeMinimum().delivered();
 
         assertThat(quote(delivered, WithdrawalReason.CHANGED_MIND).orElseThrow().discountLost())

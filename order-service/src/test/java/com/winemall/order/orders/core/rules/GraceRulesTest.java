@@ -85,7 +85,8 @@ class GraceRulesTest {
 
     @Test
     void an_order_without_a_payment_in_progress_expires_at_its_deadline() {
-        var sawTheForm = anOrder().paymentRequested().then(it -> it.payment().checkOut(null, null, null));
+        var sawTheForm =
+                anOrder().paymentRequested().then(it -> it.payment().checkOut(null, null, null));
         var declined = inWindow().paying().answered(new Declined("no"));
         var late = anOrder().paymentRequested().at(DUE).then(it -> it.payment().windowOpened());
 

@@ -237,7 +237,10 @@ class LockedOrderTest {
             it.assertUnchanged();
         }
         for (var it :
-                List.of(anOrder().paying(), anOrder().delivered(), anOrder().paymentRequested().due())) {
+                List.of(
+                        anOrder().paying(),
+                        anOrder().delivered(),
+                        anOrder().paymentRequested().due())) {
             assertThat(cancel(it)).isInstanceOf(CancellationOutcome.NotPossible.class);
             it.assertUnchanged();
         }

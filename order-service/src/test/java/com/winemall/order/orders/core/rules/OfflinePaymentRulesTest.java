@@ -13,9 +13,9 @@ import static com.winemall.order.orders.core.order.OrderStatus.PREPARING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.PromoCode;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;

@@ -163,8 +163,10 @@ class PaymentRulesTest {
                 new FulfilmentSettings(
                         false, true, Duration.ZERO, List.of(), Tariff.flat(0, null, List.of()));
 
-        assertThat(refusal(anOrder().paymentRequested().at(DUE))).isInstanceOf(Outcome.WindowClosed.class);
-        assertThat(refusal(anOrder().paymentRequested().due())).isInstanceOf(Outcome.WindowClosed.class);
+        assertThat(refusal(anOrder().paymentRequested().at(DUE)))
+                .isInstanceOf(Outcome.WindowClosed.class);
+        assertThat(refusal(anOrder().paymentRequested().due()))
+                .isInstanceOf(Outcome.WindowClosed.class);
         assertThat(refusal(anOrder().paying())).isInstanceOf(Outcome.NotPayable.class);
         assertThat(refusal(anOrder())).isInstanceOf(Outcome.NotPayable.class);
         assertThat(refusal(onlySent)).isInstanceOf(Outcome.AddressMissing.class);
@@ -279,7 +281,9 @@ class PaymentRulesTest {
         var it = anOrder().after(completed(2, 80_000, 0));
 
         assertThat(it.order.status()).isEqualTo(OrderStatus.PAYING);
-        assertThat(it.batch.requestedPaymentSteps()).extracting(Payment::amount).containsExactly(0L);
+        assertThat(it.batch.requestedPaymentSteps())
+                .extracting(Payment::amount)
+                .containsExactly(0L);
     }
 
     @Test

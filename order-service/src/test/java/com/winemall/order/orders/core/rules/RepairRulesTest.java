@@ -86,13 +86,15 @@ class RepairRulesTest {
         assertThat(keeping(anOrder().paid(), taken(TOTAL))).isEqualTo(Keeping.NOT_POSSIBLE);
         assertThat(keeping(anOrder().paid(), null)).isEqualTo(Keeping.NOT_POSSIBLE);
         assertThat(keeping(anOrder().delivered(), taken(TOTAL))).isEqualTo(Keeping.RECORD_REFUND);
-        assertThat(keeping(anOrder().paymentRequested(), taken(500))).isEqualTo(Keeping.NOT_POSSIBLE);
+        assertThat(keeping(anOrder().paymentRequested(), taken(500)))
+                .isEqualTo(Keeping.NOT_POSSIBLE);
         assertThat(keeping(anOrder().paid().cancelled(), taken(0))).isEqualTo(Keeping.NOT_POSSIBLE);
     }
 
     @Test
     void a_payment_that_only_the_provider_knows_makes_the_order_paid() {
-        for (var it : List.of(anOrder().paymentRequested(), anOrder().paying(), anOrder().authorized())) {
+        for (var it :
+                List.of(anOrder().paymentRequested(), anOrder().paying(), anOrder().authorized())) {
             it.then(locked -> locked.repairs().keep(taken(0), List.of(), true));
 
             assertThat(it.order.status()).isEqualTo(OrderStatus.PREPARING);
@@ -121,7 +123,11 @@ class RepairRulesTest {
 
     @Test
     void ending_an_order_returns_money_that_it_knows_nothing_of() {
-        for (var it : List.of(anOrder(), anOrder().paymentRequested(), anOrder().paymentRequested().due())) {
+        for (var it :
+                List.of(
+                        anOrder(),
+                        anOrder().paymentRequested(),
+                        anOrder().paymentRequested().due())) {
             it.then(locked -> locked.repairs().end(taken(0), "Sorry."));
 
             assertThat(it.order.status().isEnded()).isTrue();

@@ -13,8 +13,8 @@ import static com.winemall.order.orders.core.StoredOrder.day;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.AdjustedLine;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.WithdrawalReason;
 import com.winemall.contracts.order.OrderEvent.OrderAdjusted;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;

@@ -19,8 +19,8 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SaleNotice.AllocationEnding;
 import com.winemall.contracts.order.SaleNotice.AllocationOffered;
-import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
 import com.winemall.contracts.order.SaleNotice.AllocationRequestNotGranted;
+import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
 import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.order.Order;
@@ -415,7 +415,9 @@ class AllocationRulesTest {
         request(LEE, 1);
 
         assertThat(stored.ended().notices.getLast())
-                .isEqualTo(new AllocationRequestNotGranted(ID, LEE, 3, "Noon", NOON, StoredSale.TITLE));
+                .isEqualTo(
+                        new AllocationRequestNotGranted(
+                                ID, LEE, 3, "Noon", NOON, StoredSale.TITLE));
     }
 
     @Test

@@ -833,7 +833,9 @@ class BallotTest {
 
         assertThat(worsenedBy(paidWithin(null))).isEqualTo("paymentWindow");
         runTo(Step.SERVING);
-        assertThat(orders).extracting(Order::unattendedPaymentWindow).containsExactly(Duration.ofDays(1));
+        assertThat(orders)
+                .extracting(Order::unattendedPaymentWindow)
+                .containsExactly(Duration.ofDays(1));
     }
 
     @Test
