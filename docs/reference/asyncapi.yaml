@@ -792,7 +792,7 @@ components:
           paymentWindow:
             type: string
             format: duration
-            description: the time to pay, counted from the payment request
+            description: "the time to pay, counted from the payment request"
           unattendedPaymentWindow:
             type: string
             format: duration
@@ -7434,28 +7434,60 @@ components:
             type: string
             description: The W3C trace context.
   schemas:
-    MarketingDecision:
-      title: MarketingDecision
+    AccountState:
+      title: AccountState
       type: object
       required:
-        - agreed
-        - at
-        - imported
-        - unsubscribeToken
+        - groups
+        - unclaimed
+        - unconfirmed
       properties:
-        agreed:
+        groups:
+          type: array
+          items:
+            $ref: "#/components/schemas/CustomerGroupId"
+          description: the merchant's groups that the user is in
+        unclaimed:
           type: boolean
-          description: false if the consent was withdrawn
-        at:
-          type: string
-          format: date-time
-        imported:
+          description: "true if the merchant has imported the account, and its owner has not claimed it"
+        unconfirmed:
           type: boolean
-          description: true if the decision comes from the merchant's file; no email confirms it
-        unsubscribeToken:
-          type: string
-          description: "the token for the link `/api/marketing/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
-      description: A user's latest email marketing consent decision.
+          description: true if the user signed up with the address and has not confirmed it
+        marketing:
+          title: MarketingDecision
+          allOf:
+            - $ref: "#/components/schemas/MarketingDecision"
+          description: "the marketing consent; absent if the user has not decided, or has yet to confirm their address"
+        minor:
+          type: boolean
+          description: true if the age check has found a minor and has not been passed since; otherwise absent
+        blocked:
+          type: boolean
+          description: true if staff have blocked the account; otherwise absent
+      description: The account state that determines which emails a user receives and whether they can log in.
+    AdjustedLine:
+      title: AdjustedLine
+      type: object
+      required:
+        - productId
+        - quantity
+        - writtenOff
+      properties:
+        productId:
+          $ref: "#/components/schemas/ProductId"
+        quantity:
+          type: integer
+          format: int32
+          description: the units that the order still has
+        writtenOff:
+          type: integer
+          format: int32
+          description: "the removed units that are not restocked, or not until they are returned"
+        packSize:
+          type: integer
+          format: int32
+          description: the bottles in one unit; absent for single bottles
+      description: "The remaining quantity of one wine after a partial cancellation or refund. Neither the quantity nor its sum with the written-off units ever increases, so a stale message cannot undo a newer one."
     CampaignId:
       title: CampaignId
       type: string
@@ -7499,21 +7531,6 @@ components:
           type: string
           description: "a language code, such as `ko` or `en`"
       description: The contact details of a customer whose account was deleted.
-    PromoCode:
-      title: PromoCode
-      type: string
-      description: "The code of a user's own coupon, or a discount code that any customer can use."
-    PromoCodeProblem:
-      title: PromoCodeProblem
-      type: string
-      enum:
-        - UNKNOWN
-        - NOT_YOURS
-        - USED
-        - EXPIRED
-        - NOT_YET_VALID
-        - BELOW_MINIMUM
-      description: Why a promo code was rejected.
     CustomerGroupId:
       title: CustomerGroupId
       type: string
@@ -7600,37 +7617,28 @@ components:
       additionalProperties:
         type: string
       description: "A localised text, keyed by language code. It always contains `en`, the fallback for missing translations."
-    AccountState:
-      title: AccountState
+    MarketingDecision:
+      title: MarketingDecision
       type: object
       required:
-        - groups
-        - unclaimed
-        - unconfirmed
+        - agreed
+        - at
+        - imported
+        - unsubscribeToken
       properties:
-        groups:
-          type: array
-          items:
-            $ref: "#/components/schemas/CustomerGroupId"
-          description: the merchant's groups that the user is in
-        unclaimed:
+        agreed:
           type: boolean
-          description: "true if the merchant has imported the account, and its owner has not claimed it"
-        unconfirmed:
+          description: false if the consent was withdrawn
+        at:
+          type: string
+          format: date-time
+        imported:
           type: boolean
-          description: true if the user signed up with the address and has not confirmed it
-        marketing:
-          title: MarketingDecision
-          allOf:
-            - $ref: "#/components/schemas/MarketingDecision"
-          description: "the marketing consent; absent if the user has not decided, or has yet to confirm their address"
-        minor:
-          type: boolean
-          description: true if the age check has found a minor and has not been passed since; otherwise absent
-        blocked:
-          type: boolean
-          description: true if staff have blocked the account; otherwise absent
-      description: The account state that determines which emails a user receives and whether they can log in.
+          description: true if the decision comes from the merchant's file; no email confirms it
+        unsubscribeToken:
+          type: string
+          description: "the token for the link `/api/marketing/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
+      description: A user's latest email marketing consent decision.
     NewBankAccount:
       title: NewBankAccount
       type: object
@@ -7723,6 +7731,14 @@ components:
           type: string
           description: the URL of the tracking page; absent if the carrier is unknown
       description: One parcel of a shipment.
+    PaymentMethod:
+      title: PaymentMethod
+      type: string
+      enum:
+        - PROVIDER
+        - AT_PICKUP
+        - TRANSFER
+      description: The payment method of an order.
     PricedLine:
       title: PricedLine
       type: object
@@ -7753,6 +7769,21 @@ components:
       type: string
       format: uuid
       description: Identifies a wine.
+    PromoCode:
+      title: PromoCode
+      type: string
+      description: "The code of a user's own coupon, or a discount code that any customer can use."
+    PromoCodeProblem:
+      title: PromoCodeProblem
+      type: string
+      enum:
+        - UNKNOWN
+        - NOT_YOURS
+        - USED
+        - EXPIRED
+        - NOT_YET_VALID
+        - BELOW_MINIMUM
+      description: Why a promo code was rejected.
     Purchase:
       title: Purchase
       type: object
@@ -7823,43 +7854,11 @@ components:
           type: boolean
           description: true if the purchase is free of VAT because it is exported; otherwise absent
       description: The VAT included in a purchase total.
-    AdjustedLine:
-      title: AdjustedLine
-      type: object
-      required:
-        - productId
-        - quantity
-        - writtenOff
-      properties:
-        productId:
-          $ref: "#/components/schemas/ProductId"
-        quantity:
-          type: integer
-          format: int32
-          description: the units that the order still has
-        writtenOff:
-          type: integer
-          format: int32
-          description: "the removed units that are not restocked, or not until they are returned"
-        packSize:
-          type: integer
-          format: int32
-          description: the bottles in one unit; absent for single bottles
-      description: "The remaining quantity of one wine after a partial cancellation or refund. Neither the quantity nor its sum with the written-off units ever increases, so a stale message cannot undo a newer one."
     ReplenishmentId:
       title: ReplenishmentId
       type: string
       format: uuid
       description: Identifies a request to the supplier.
-    WithdrawalReason:
-      title: WithdrawalReason
-      type: string
-      enum:
-        - CHANGED_MIND
-        - DAMAGED
-        - FAULTY
-        - WRONG_WINE
-      description: The customer's reason for a withdrawal.
     SaleId:
       title: SaleId
       type: string
@@ -7924,14 +7923,6 @@ components:
         holder:
           type: string
       description: "The merchant's bank account, as shown to customers."
-    PaymentMethod:
-      title: PaymentMethod
-      type: string
-      enum:
-        - PROVIDER
-        - AT_PICKUP
-        - TRANSFER
-      description: The payment method of an order.
     WhenOutOfStock:
       title: WhenOutOfStock
       type: string
@@ -7939,3 +7930,12 @@ components:
         - CANCEL
         - BACKORDER
       description: "What happens to the order if the wine is out of stock: it is cancelled, or becomes a backorder."
+    WithdrawalReason:
+      title: WithdrawalReason
+      type: string
+      enum:
+        - CHANGED_MIND
+        - DAMAGED
+        - FAULTY
+        - WRONG_WINE
+      description: The customer's reason for a withdrawal.

@@ -208,63 +208,6 @@ paths:
       - 404 NOT_FOUND
       x-roles:
       - CUSTOMER
-  /api/marketing/unsubscribe:
-    get:
-      description: |-
-        Redirects (303) to a confirmation page, without unsubscribing.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 400 `INVALID_LINK`.
-      operationId: marketingAskToEndMarketing
-      parameters:
-      - description: The token from the emailed link.
-        in: query
-        name: token
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-      responses:
-        "303":
-          description: See Other
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Show the marketing unsubscribe page
-      tags:
-      - Marketing
-      x-problem-codes:
-      - 400 INVALID_LINK
-    post:
-      description: |-
-        One-click unsubscribe (RFC 8058). It is idempotent, accepts any origin and ignores the body. The link never expires, but returns `INVALID_LINK` once the account is deleted.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 400 `INVALID_LINK`.
-      operationId: marketingEndMarketing
-      parameters:
-      - description: The token from the emailed link.
-        in: query
-        name: token
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Unsubscribe from marketing emails
-      tags:
-      - Marketing
-      x-problem-codes:
-      - 400 INVALID_LINK
   /api/allocations:
     get:
       description: |-
@@ -669,49 +612,6 @@ paths:
       - 409 NOTHING_TO_ANNOUNCE
       x-roles:
       - ADMIN
-  /api/announcements/{id}/estimate:
-    get:
-      description: |-
-        `lastAt` is the estimated time of the last email, allowing for queued emails and earlier announcements. `late` is true if that is after `opensAt`, the release's earliest opening.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
-      operationId: announcementEstimate
-      parameters:
-      - description: The announcement ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The planned send time; defaults to now.
-        in: query
-        name: sendAt
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: date-time
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/AnnouncementEstimate"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Estimate an announcement's audience and duration
-      tags:
-      - Announcement
-      x-problem-codes:
-      - 404 NOT_FOUND
-      - 409 NOTHING_TO_ANNOUNCE
-      x-roles:
-      - ADMIN
   /api/announcements/{id}/email:
     get:
       description: |-
@@ -748,6 +648,49 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       summary: Preview an announcement as HTML
+      tags:
+      - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 NOTHING_TO_ANNOUNCE
+      x-roles:
+      - ADMIN
+  /api/announcements/{id}/estimate:
+    get:
+      description: |-
+        `lastAt` is the estimated time of the last email, allowing for queued emails and earlier announcements. `late` is true if that is after `opensAt`, the release's earliest opening.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
+      operationId: announcementEstimate
+      parameters:
+      - description: The announcement ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The planned send time; defaults to now.
+        in: query
+        name: sendAt
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: date-time
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AnnouncementEstimate"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Estimate an announcement's audience and duration
       tags:
       - Announcement
       x-problem-codes:
@@ -1879,68 +1822,6 @@ paths:
       summary: Retrieve checkout options
       tags:
       - OrderPaymentMethods
-  /api/holiday:
-    delete:
-      description: |-
-        Reopens the shop immediately, or cancels a scheduled holiday.
-
-        **Roles:** `ADMIN`.
-      operationId: holidayRemove
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: End the holiday
-      tags:
-      - Holiday
-      x-roles:
-      - ADMIN
-    get:
-      description: |-
-        Returns the current or next holiday. While `closed` is true, new orders, entries, allocation requests and grants fail with `SHOP_ON_HOLIDAY`, which includes `until` and `message`. Idempotent retries of earlier orders still return their stored response. A holiday extends customers' deadlines.
-
-        **Roles:** none; no authentication is required.
-      operationId: holidayFind
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/HolidayView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Retrieve the holiday
-      tags:
-      - Holiday
-    put:
-      description: |-
-        Replaces any existing holiday. `from` defaults to now, and `until` must be within a year.
-
-        **Roles:** `ADMIN`.
-      operationId: holidaySet
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NewHoliday"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/HolidayView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Schedule a holiday
-      tags:
-      - Holiday
-      x-roles:
-      - ADMIN
   /api/coupon-campaigns:
     get:
       description: |-
@@ -3004,38 +2885,6 @@ paths:
       x-roles:
       - SUPPORT
       - ADMIN
-  /api/customers/{id}/participations:
-    get:
-      description: |-
-        Returns the customer's last 20 sales, including allocations, and the shop's last three sales. `result` is a rejection reason, `WAITLISTED`, `LEFT` or `NOT_SERVED`, or for a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. Quantities are summed across a sale's wines. Each rejection is listed once, and retained for 30 days after the sale.
-
-        **Roles:** `SUPPORT`, `ADMIN`.
-      operationId: customerParticipations
-      parameters:
-      - description: The customer ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                type: array
-                items:
-                  $ref: "#/components/schemas/Participation"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List a customer's sale activity
-      tags:
-      - Customer
-      x-roles:
-      - SUPPORT
-      - ADMIN
   /api/customers/{id}/orders:
     get:
       description: |-
@@ -3109,7 +2958,7 @@ paths:
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `BACKORDER_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: customerOrderPlace
       parameters:
       - description: The customer ID.
@@ -3149,15 +2998,47 @@ paths:
       - 403 EMAIL_NOT_CONFIRMED
       - 403 OWN_ORDER
       - 404 CUSTOMER_NOT_FOUND
+      - 409 BACKORDER_LIMIT_REACHED
       - 409 COUNTRY_NOT_SERVED
       - 409 FULFILMENT_NOT_POSSIBLE
       - 409 ORDERING_PAUSED
       - 409 REQUEST_IN_PROGRESS
-      - 409 BACKORDER_LIMIT_REACHED
       - 409 SHOP_ON_HOLIDAY
       - 409 UNPAID_LIMIT_REACHED
       - 422 IDEMPOTENCY_KEY_REUSED
       - 503 SELLING_STOPPED
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/customers/{id}/participations:
+    get:
+      description: |-
+        Returns the customer's last 20 sales, including allocations, and the shop's last three sales. `result` is a rejection reason, `WAITLISTED`, `LEFT` or `NOT_SERVED`, or for a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. Quantities are summed across a sale's wines. Each rejection is listed once, and retained for 30 days after the sale.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+      operationId: customerParticipations
+      parameters:
+      - description: The customer ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/Participation"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a customer's sale activity
+      tags:
+      - Customer
       x-roles:
       - SUPPORT
       - ADMIN
@@ -3511,91 +3392,6 @@ paths:
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
-  /api/offline-payments:
-    get:
-      description: |-
-        Returns orders with an offline payment that is awaited, missing or overpaid, oldest first.
-
-        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
-      operationId: moneyEntryList
-      parameters:
-      - description: "The balance to filter by: `AWAITED` (the order is unpaid), `MISSING`\
-          \ (the entry that paid it was voided) or `SURPLUS` (overpaid)."
-        in: query
-        name: state
-        required: true
-        schema:
-          type: string
-          enum:
-          - AWAITED
-          - MISSING
-          - SURPLUS
-      - description: The payment method to filter by.
-        in: query
-        name: method
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          enum:
-          - PROVIDER
-          - AT_PICKUP
-          - TRANSFER
-      - description: "The zero-based page number, counted from `after` if given; defaults\
-          \ to 0."
-        in: query
-        name: page
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100000
-          minimum: 0
-      - description: "The page size, at most 100; defaults to 20."
-        in: query
-        name: size
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100
-          minimum: 1
-      - description: "The pagination cursor: the ID of the item after which the page\
-          \ starts."
-        in: query
-        name: after
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "Whether to count all items; defaults to true. If false, a long\
-          \ list may stop counting 1,000 items after the start of the page, which\
-          \ is much faster."
-        in: query
-        name: exactTotal
-        required: false
-        schema:
-          type: boolean
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfOrderView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List outstanding offline payments
-      tags:
-      - MoneyEntry
-      x-roles:
-      - CELLAR
-      - SUPPORT
-      - ACCOUNTING
-      - ADMIN
   /api/discount-codes:
     get:
       description: |-
@@ -3766,2335 +3562,6 @@ paths:
       - 404 DISCOUNT_CODE_NOT_FOUND
       x-roles:
       - ADMIN
-  /api/sales:
-    get:
-      description: |-
-        Returns releases and ballots, most recently created first. Allocations are not included. See `GET /api/sales/{id}` for details of the fields.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
-      operationId: saleList
-      parameters:
-      - description: "The zero-based page number, counted from `after` if given; defaults\
-          \ to 0."
-        in: query
-        name: page
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100000
-          minimum: 0
-      - description: "The page size, at most 100; defaults to 20."
-        in: query
-        name: size
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100
-          minimum: 1
-      - description: "The pagination cursor: the ID of the item after which the page\
-          \ starts."
-        in: query
-        name: after
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "Whether to count all items; defaults to true. If false, a long\
-          \ list may stop counting 1,000 items after the start of the page, which\
-          \ is much faster."
-        in: query
-        name: exactTotal
-        required: false
-        schema:
-          type: boolean
-      - description: Whether to list only scheduled and open sales.
-        in: query
-        name: current
-        required: false
-        schema:
-          type: boolean
-          default: false
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfSaleView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: List sales
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-    post:
-      description: |-
-        Schedules a release (flash sale), allocation or ballot, and reserves its stock. Any `missing` units are reserved as they arrive.
-
-        - `tiers` open in sequence. Each targets a grade or group, and the last is open to all customers. A tier whose group does not exist admits no one. A tier can sell `quantity` units before the next opens.
-        - `paymentWindow` applies to waitlist and allocation request orders. It is an ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00.
-        - `story` has the same format as in `PUT /api/sales/{id}/story`.
-        - `paymentMethods` restricts the shop's payment methods, unless that would leave a customer with none.
-        - `safeguards` protect against bots. `lotteryWindow` ranges from `PT1S` (the default) to `PT10M`. `confirmedBefore` admits accounts whose email address was confirmed or imported before that time. `boughtBefore: true` admits customers who paid for an order before the sale was created, unless that money was returned in full. If both are set, either is sufficient. `reviewed: true` puts related orders on a `REVIEW` hold.
-
-        **Multiple wines.** Any sale accepts 1 to 12 `items` instead of `productId`, `quantity` and `price`. They share its name, schedule, tiers, safeguards and payment methods. An item's `tiers` has one element per sale tier, and omitted limits default to the sale's. `minimumBottles` (up to 999) is the minimum order size. A wine with insufficient stock does not block the others, and joins when its stock arrives.
-
-        **Ballots** require `ballot`, and do not support tiers, waitlists, entry queues, pausing or allocation requests. The schedule must satisfy `startsAt` < `entriesUntil` ≤ `listClosesAt` < `drawAt` < `endsAt`, with entries open for at most eight weeks. By default, the list closes at `entriesUntil`, a customer can win every wine, and the randomness beacon is used if configured. The beacon proves fairness only to entrants who see the list before `drawAt`, so allow at least an hour after `listClosesAt`. `usesBeacon` fails with 400 if the server cannot verify a known beacon round.
-
-        **Allocations** (`kind: "ALLOCATION"`) let listed customers order their shares until `endsAt`. Offers are sent once a wine's stock is fully reserved, and again for each further wine. Each customer gets one offer and one reminder. Offers include `message` (up to 2,000 characters). `leftover.to` is `SALE` (the default), `RELEASE` or `STAFF`.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
-      operationId: saleCreate
-      parameters:
-      - description: A unique key that makes the request safe to retry.
-        in: header
-        name: Idempotency-Key
-        schema:
-          type: string
-          maxLength: 255
-          minLength: 1
-      requestBody:
-        content:
-          application/json:
-            example:
-              name: Merlot 2021
-              productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
-              quantity: 120
-              perCustomer: 2
-              hasWaitlist: true
-              startsAt: 2027-03-05T01:00:00Z
-              endsAt: 2027-03-06T01:00:00Z
-            schema:
-              $ref: "#/components/schemas/NewSale"
-        required: true
-      responses:
-        "201":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleView"
-          description: Created
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Create a sale
-      tags:
-      - Sale
-      x-problem-codes:
-      - 409 REQUEST_IN_PROGRESS
-      - 422 IDEMPOTENCY_KEY_REUSED
-      x-roles:
-      - ADMIN
-  /api/sales/receipt-keys:
-    get:
-      description: |-
-        Returns the public keys for entry receipts as a JWK set.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
-      operationId: releaseReportReceiptKeys
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                type: object
-                additionalProperties: {}
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: List receipt verification keys
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-  /api/sales/{id}:
-    delete:
-      description: |-
-        Closes and hides a sale that has had no participants, and returns its units to stock. An allocation's open offers are withdrawn by email.
-
-        - `SALE_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an allocation order.
-        - `SALE_IS_TARGET_RELEASE`: the sale is the target of an allocation's `leftover`.
-        - `SALE_STILL_OPEN`: applies from when the sale's units are allotted (at the earliest 5 s before its start) until shortly after it closes.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `SALE_HAS_CUSTOMERS`, `SALE_IS_TARGET_RELEASE`, `SALE_STILL_OPEN`.
-      operationId: saleDelete
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Delete a sale
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 SALE_HAS_CUSTOMERS
-      - 409 SALE_IS_TARGET_RELEASE
-      - 409 SALE_STILL_OPEN
-      x-roles:
-      - ADMIN
-    get:
-      description: |-
-        `price` is null until it is known. A `SCHEDULED` sale with the `reason` `NOT_ENOUGH_STOCK` has only `available` units, and does not open until the `missing` units arrive. A `PAUSED` sale's `reason` is `OPERATOR` or `DRIFT`.
-
-        `items` lists each wine. The matching top-level fields describe the first wine, with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`, `SCHEDULED` and `CLOSED` that any item has, and `cancellationMessage` is present only if all wines were cancelled.
-
-        Ballots include `ballot`, in which large counts can be 5 s stale. A ballot is `OPEN` from `startsAt` to `endsAt`, and until then released bottles go to the next entries in the draw. `endsAt` is extended if the draw has not happened by then, and by any shop holiday after the draw.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
-      operationId: saleOne
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Retrieve a sale
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 SALE_NOT_FOUND
-    patch:
-      description: |-
-        All fields can be updated until 5 s before the start, or before the lottery opens if its window is longer than the default. After that, only `endsAt`, `paymentWindow`, `paymentMethods` and `quantity` can change. Added units go to the waitlist first, and removed units return to stock. Send `null` to clear `price`, `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `paymentMethods`. `ballot` is replaced as a whole.
-
-        - `WRONG_STATUS`: includes `saleStatus`.
-        - `NOT_ENOUGH_STOCK`: `available` is the maximum quantity. Increasing `quantity` can also time out with 503 after 2 s; retry the request.
-        - `UNITS_PROMISED`: `promised` is the minimum quantity.
-        - `TERMS_PROMISED`: `term` identifies the field. Once a ballot has an entry, or while customers await a release's draw or are on its waitlist, an update cannot shorten `paymentWindow`, bring `endsAt` forward, remove a payment method from any customer, or reduce `quantity`.
-
-        **Multiple wines.** Quantity, price and limits apply to `productId`, or to the first wine by default. `items` replaces all wines, which can be added, removed or reordered until one of them has its stock allotted. A wine that is to receive an allocation's leftovers cannot be removed or moved to first place (`SALE_IS_TARGET_RELEASE`). An allocation's list must be empty before another wine becomes the first. If the update is rejected for one wine, none changes, with one exception: when several open wines request more units, successful increases are kept despite `NOT_ENOUGH_STOCK`.
-
-        **Allocations** cannot change wine or price once their stock is reserved, and `quantity` must cover all shares and manual grants. After opening, `endsAt` can only move later. Other fields are still updated when the request fails with `NOT_ENOUGH_STOCK`.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `SALE_IS_TARGET_RELEASE`, `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
-      operationId: saleChange
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/SalePatch"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Update a sale
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 SALE_IS_TARGET_RELEASE
-      - 409 NOT_ENOUGH_STOCK
-      - 409 OVER_ALLOCATED
-      - 409 TERMS_PROMISED
-      - 409 UNITS_PROMISED
-      - 409 WRONG_STATUS
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/admissions:
-    get:
-      description: |-
-        Returns all admissions in order, as a tamper-evident hash chain. Fails with `WRONG_STATUS` until the release is closed or the ballot's result is published. Ballot responses include an `ETag`. See `docs/reference/admission-log.md` for the format.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: releaseReportAdmissions
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/x-ndjson:
-              schema:
-                type: string
-                format: binary
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Download the admission log
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 SALE_NOT_FOUND
-      - 409 WRONG_STATUS
-  /api/sales/{id}/allocations:
-    get:
-      description: |-
-        For a multi-wine allocation, each row includes `items`, and `productId` selects the wine for the top-level fields. The CSV export repeats its columns for each additional wine (`quantity2`, `taken2` and so on), and can be imported again. Returns 503 if user-service is unavailable.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: listDownload
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of the wine for the top-level fields; defaults
-          to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                type: array
-                items:
-                  $ref: "#/components/schemas/ListedShare"
-          description: The response is a file instead if `Accept` is text/csv.
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Retrieve an allocation list
-      tags:
-      - List
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-    put:
-      description: |-
-        Saves up to 5,000 rows atomically. A customer with quantity 0 can only make an allocation request. Customers are notified if their quantity changes. Removed customers keep their orders, lose their request and cannot order more; those with an order get no email. For multiple wines, send `quantities` in the order of `items` instead of `quantity`. Quantities for a cancelled wine are ignored.
-
-        Returns 400 with the `row` of each error if an email address is duplicated or is not a customer's confirmed address, or if a quantity is below what the customer has already ordered. `OVER_ALLOCATED` includes `available` and `productId`. Fails with `WRONG_STATUS` after the allocation ends. Returns 503 if user-service is unavailable.
-
-        **File upload.** Send long lists as a file, because JSON may exceed the 256 KB limit. Use one row per customer, with the fields `email`, `quantity`, `quantity2` and so on. Every wine needs a column, and an empty cell means 0.
-
-        Without a column mapping, the email column is the one containing `@`. The quantity column is headed `quantity`, `bottles`, `수량`, or the title of a wine whose stock is reserved. Only in a file without headings, the quantity comes from the sole integer column, and quantities for multiple wines follow the email address in the order of `items`. One cell can also hold an address and a quantity separated by a space.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `WRONG_STATUS`.
-      operationId: listReplace
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: "The header row number, starting at 1; 0 if there is none."
-        in: query
-        name: titleRow
-        required: false
-        schema:
-          type:
-          - integer
-          - "null"
-          format: int32
-      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
-        in: query
-        name: columns
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-      requestBody:
-        content:
-          application/json:
-            schema:
-              type:
-              - array
-              - "null"
-              items:
-                $ref: "#/components/schemas/NewShare"
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
-          text/csv:
-            schema:
-              type: string
-              format: binary
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/AllocationView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Replace an allocation list
-      tags:
-      - List
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 OVER_ALLOCATED
-      - 409 WRONG_STATUS
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/allocations/columns:
-    post:
-      description: |-
-        Returns the column mapping for a file without importing it.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`.
-      operationId: listColumns
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: "The header row number, starting at 1; 0 if there is none."
-        in: query
-        name: titleRow
-        required: false
-        schema:
-          type:
-          - integer
-          - "null"
-          format: int32
-      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
-        in: query
-        name: columns
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-      requestBody:
-        content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
-          text/csv:
-            schema:
-              type: string
-              format: binary
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/FilePreview"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Preview an allocation file's columns
-      tags:
-      - List
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/allocations/grants:
-    post:
-      description: |-
-        Places an order from the units not assigned to any share or order. Fails with `ADULT_CHECK_REQUIRED` if the customer has not passed age verification.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
-      operationId: listGive
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: A unique key that makes the request safe to retry.
-        in: header
-        name: Idempotency-Key
-        schema:
-          type: string
-          maxLength: 255
-          minLength: 1
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NewGrant"
-        required: true
-      responses:
-        "201":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ShareOrder"
-          description: Created
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Grant allocation units to a customer
-      tags:
-      - List
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 OVER_ALLOCATED
-      - 409 REQUEST_IN_PROGRESS
-      - 409 SHOP_ON_HOLIDAY
-      - 409 WRONG_STATUS
-      - 422 IDEMPOTENCY_KEY_REUSED
-      - 503 SELLING_STOPPED
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/allocations/log:
-    get:
-      description: |-
-        Returns the log for one wine in the allocation, newest first.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: listLog
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "The zero-based page number, counted from `after` if given; defaults\
-          \ to 0."
-        in: query
-        name: page
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100000
-          minimum: 0
-      - description: "The page size, at most 100; defaults to 20."
-        in: query
-        name: size
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100
-          minimum: 1
-      - description: "The pagination cursor: the ID of the item after which the page\
-          \ starts."
-        in: query
-        name: after
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "Whether to count all items; defaults to true. If false, a long\
-          \ list may stop counting 1,000 items after the start of the page, which\
-          \ is much faster."
-        in: query
-        name: exactTotal
-        required: false
-        schema:
-          type: boolean
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfLoggedAction"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List an allocation's activity
-      tags:
-      - List
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/allocations/preview:
-    post:
-      description: |-
-        Takes the same file as `PUT /api/sales/{id}/allocations`, and returns each row's customer or `fault`, plus `quantities` for multiple wines. The list is not saved, but the column mapping is remembered.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`.
-      operationId: listPreview
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: "The header row number, starting at 1; 0 if there is none."
-        in: query
-        name: titleRow
-        required: false
-        schema:
-          type:
-          - integer
-          - "null"
-          format: int32
-      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
-        in: query
-        name: columns
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-      requestBody:
-        content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
-          text/csv:
-            schema:
-              type: string
-              format: binary
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/CheckedList"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Validate an allocation list
-      tags:
-      - List
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/allocations/suggestion:
-    get:
-      description: |-
-        Distributes the units in proportion to each customer's recent spending, net of refunds and chargebacks, using the Sainte-Laguë method. Nothing is saved. For multiple wines, each row includes `quantities`, and `productId` selects the wine for the top-level fields.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: listSuggest
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "The purchase history to consider, in months."
-        in: query
-        name: months
-        required: false
-        schema:
-          type: integer
-          format: int32
-          default: 24
-          maximum: 120
-          minimum: 1
-      - description: The maximum units of each wine per customer.
-        in: query
-        name: perCustomer
-        required: false
-        schema:
-          type: integer
-          format: int32
-          default: 6
-          maximum: 999
-          minimum: 1
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SuggestedList"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Suggest an allocation list
-      tags:
-      - List
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/audit:
-    get:
-      description: |-
-        Returns one wine's unit counts from Redis and from the database, and the `drift` between them.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: releaseReportAudit
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/AuditView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Audit a release's stock
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      - 409 WRONG_STATUS
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/cancellation:
-    get:
-      description: |-
-        Returns the cancellation's progress, or `SALE_NOT_FOUND` if the sale was not cancelled.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: saleCancellationProgress
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: "The product ID, for the cancellation of one wine."
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleCancellationView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Retrieve a sale cancellation
-      tags:
-      - SaleCancellation
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-    post:
-      description: |-
-        Closes the sale, then cancels and refunds its orders asynchronously. The request is idempotent and allowed in any status. Shipped and collected orders are not cancelled, and are listed in `sent`. Each customer with an admission, waitlist position, draw entry or offer gets one email with `message`, which the sale exposes as `cancellationMessage`. A cancelled allocation grants no requests, and all its units go on general sale regardless of `leftover`.
-
-        With `productId`, only that wine is cancelled: its lines are removed and refunded, and its customers are emailed. Other lines remain, unless an unpaid order's total would be too small to charge. `cancelled` then counts the orders that lost the wine. A release ends when its last open wine is cancelled.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: saleCancellationCreate
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: "The product ID, to cancel only one wine."
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NewSaleCancellation"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleCancellationView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Cancel a sale
-      tags:
-      - SaleCancellation
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 WRONG_STATUS
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/close:
-    post:
-      description: |-
-        Closes the sale, or ends an allocation's ordering period. The request is idempotent.
-
-        Fails with `TERMS_PROMISED` while draw entries are waiting, either in a release with an extended `lotteryWindow` or for released units in a drawn ballot. Before its draw, a ballot with entrants fails with `WRONG_STATUS`. Cancel such a sale instead, which notifies its entrants.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `TERMS_PROMISED`, `WRONG_STATUS`.
-      operationId: saleClose
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Close a sale
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 TERMS_PROMISED
-      - 409 WRONG_STATUS
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/entries:
-    get:
-      description: |-
-        Returns entry outcomes, newest first. Repeated rejections are listed once. Entries are retained for 30 days after the sale.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: releaseReportEntries
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The entry outcome to filter by.
-        in: query
-        name: outcome
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          enum:
-          - ADMITTED
-          - WAITLISTED
-          - SOLD_OUT
-          - ALREADY_ENTERED
-          - INELIGIBLE
-          - SALE_NOT_OPEN
-          - SALE_CLOSED
-      - description: "The zero-based page number, counted from `after` if given; defaults\
-          \ to 0."
-        in: query
-        name: page
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100000
-          minimum: 0
-      - description: "The page size, at most 100; defaults to 20."
-        in: query
-        name: size
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100
-          minimum: 1
-      - description: "The pagination cursor: the ID of the item after which the page\
-          \ starts."
-        in: query
-        name: after
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "Whether to count all items; defaults to true. If false, a long\
-          \ list may stop counting 1,000 items after the start of the page, which\
-          \ is much faster."
-        in: query
-        name: exactTotal
-        required: false
-        schema:
-          type: boolean
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfPastEntry"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List a release's entries
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-    post:
-      description: |-
-        Entering a release has one of these outcomes:
-
-        - 201 `ADMITTED`, with `Location`: order `orderId` was placed, and `number` is the admission number, starting at 1. If the order ends unpaid, the customer can enter again.
-        - 202 `WAITLISTED`: the customer is on the waitlist at `position`. Each released unit goes to the first customer in line, who is emailed and must pay within `paymentWindow`.
-        - 202 `QUEUED`, with `Retry-After`: the customer is in the entry queue. Retry after `retryAfter` seconds, with `ticket` in the `Queue-Ticket` header.
-        - 202 `IN_LOTTERY`, only if `lotteryWindow` exceeds one second: retry at `drawAt` with the same `Idempotency-Key` for the result. A losing entry gets `WAITLISTED`, even without `hasWaitlist`. It gets `SOLD_OUT` if it requests more than can become available, or `IN_LOTTERY` if the next tier's lottery is already open.
-
-        Entries are all-or-nothing by default. With `acceptsFewer: true`, the customer gets whatever is available at their turn, including in a lottery or on the waitlist. A retry with the same `Idempotency-Key` keeps its place until the sale ends.
-
-        - `INVALID_REQUEST`: also returned if the quantity exceeds `perCustomer`, or the body is several kilobytes long.
-        - `INVALID_TICKET`: the ticket is forged, used up or issued to another customer.
-        - `INELIGIBLE`: the customer can never enter this sale.
-        - `CONFLICT_OF_INTEREST`: the caller is a staff member, and the sale is a ballot or a release that they made decisions about.
-        - `SALE_NOT_OPEN`: the sale is paused, or has not reached this customer's `startsAt`, which the error includes.
-        - `ALREADY_ENTERED`: includes the `orderId` of the customer's unpaid order, or of the last paid order if another entry would exceed `perCustomer`.
-        - `IDEMPOTENCY_KEY_REUSED`: the key was used with a different `quantity` or `acceptsFewer`.
-        - `SERVICE_UNAVAILABLE`: Redis is unavailable, or the customer's previous request is still in progress.
-
-        **Multiple wines.** Send `items` instead of `quantity`, which refers to the first wine. The entry produces one admission and one order. Without `acceptsFewer`, the customer gets every wine in full or `SOLD_OUT`, and only single-wine entries can join a waitlist. With it, the customer gets what remains of each wine and joins the waitlist for each sold-out wine; reusing an admission's key with an added wine then returns the original admission. A wine that is cancelled or awaiting stock counts as sold out and has no waitlist. Each filled waitlist position becomes a separate order. The top-level `position` in the response is the best position across `items`.
-
-        **Minimum order.** `BELOW_MINIMUM` includes the `minimumBottles` that currently applies to the customer: the sale's minimum or, if lower, all that the customer has bought and could still get. Other customers' unpaid orders do not lower it, because their bottles may be released. Only bottles that the entry would get immediately count towards it. Draw entries are checked on submission, and waitlist positions have no minimum.
-
-        **Ballots** return 202 `IN_LOTTERY`. The entry replaces the customer's previous one, and a receipt is emailed unless nothing changed. `SALE_NOT_OPEN` also applies to a wine awaiting stock. `SALE_CLOSED` applies after `entriesUntil` and to a cancelled wine.
-
-        **Allocations** return 201 `ADMITTED` with one order for all requested units, or fail; `acceptsFewer` is ignored. Units released by an earlier order can be ordered again. The request fails with 400 if a wine is not on offer or the quantity exceeds the remaining share, `INELIGIBLE` without a share, and `ALREADY_ENTERED` if an order is unpaid or the share is used up. `minimumBottles` is capped at the sum of the customer's shares, and applies to every order.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 400 `INVALID_TICKET`; 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`; 409 `ALREADY_ENTERED`, `BELOW_MINIMUM`, `SALE_CLOSED`, `SALE_NOT_OPEN`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `SHOP_NOT_OPEN`, `SOLD_OUT`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
-      operationId: entryEnter
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The entry queue ticket from a previous `QUEUED` response.
-        in: header
-        name: Queue-Ticket
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-      - description: A unique key that makes the request safe to retry.
-        in: header
-        name: Idempotency-Key
-        schema:
-          type: string
-          maxLength: 255
-          minLength: 1
-      requestBody:
-        content:
-          application/json:
-            example:
-              quantity: 2
-              acceptsFewer: true
-            schema:
-              $ref: "#/components/schemas/NewEntry"
-      responses:
-        "201":
-          content:
-            application/json:
-              example:
-                outcome: ADMITTED
-                orderId: 01a3f5c4-02d8-7f19-b6c2-3e9a41d07f55
-                number: 17
-                receipt: SIGNED-RECEIPT
-              schema:
-                $ref: "#/components/schemas/EntryView"
-          description: ADMITTED
-        "202":
-          content:
-            application/json:
-              example:
-                outcome: WAITLISTED
-                position: 4
-              schema:
-                $ref: "#/components/schemas/EntryView"
-          description: "WAITLISTED, QUEUED or IN_LOTTERY"
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Enter a sale
-      tags:
-      - Entry
-      x-problem-codes:
-      - 400 INVALID_TICKET
-      - 403 ADULT_CHECK_REQUIRED
-      - 403 CONFLICT_OF_INTEREST
-      - 403 EMAIL_NOT_CONFIRMED
-      - 403 INELIGIBLE
-      - 404 SALE_NOT_FOUND
-      - 409 ALREADY_ENTERED
-      - 409 BELOW_MINIMUM
-      - 409 SALE_CLOSED
-      - 409 SALE_NOT_OPEN
-      - 409 REQUEST_IN_PROGRESS
-      - 409 SHOP_ON_HOLIDAY
-      - 409 SHOP_NOT_OPEN
-      - 409 SOLD_OUT
-      - 409 WRONG_STATUS
-      - 422 IDEMPOTENCY_KEY_REUSED
-      - 503 SELLING_STOPPED
-      x-roles:
-      - CUSTOMER
-  /api/sales/{id}/entries/me:
-    delete:
-      description: |-
-        Leaves the sale's waitlist, entry queue or lottery. A ballot entry can be withdrawn until `entriesUntil`, and the withdrawal is confirmed by email. For an allocation, this declines the offer: the customer gets no reminder, but keeps the share until the allocation ends.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`, `NOT_WAITING`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`.
-      operationId: entryLeave
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: "The product ID, to withdraw from only one wine."
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Withdraw your entry
-      tags:
-      - Entry
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 403 INELIGIBLE
-      - 404 SALE_NOT_FOUND
-      - 404 NOT_WAITING
-      - 409 SALE_CLOSED
-      - 409 SALE_NOT_OPEN
-      x-roles:
-      - CUSTOMER
-    get:
-      description: |-
-        Fails with `ENTRY_NOT_FOUND` if the caller has no entry, unless `optional=true`. For a multi-wine release, returns the latest unpaid order, or otherwise the latest paid one; position changes are not pushed. For an allocation, returns the latest order that has not ended.
-
-        After a ballot's draw, the outcome is `ADMITTED` with the latest `orderId`, or `WAITLISTED` if the entry has not won yet. Each item then includes its `place`, the units originally ordered (`won`), and any published winnings that the shop can no longer supply (`lost`). An excluded entry has `excluded: true`, and an `exclusionReason` until the ballot ends.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`.
-      operationId: entryMine
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: True to return 204 instead of 404 if there is no entry.
-        in: query
-        name: optional
-        required: false
-        schema:
-          type: boolean
-          default: false
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/EntryView"
-          description: OK
-        "204":
-          description: "No entry, if it is optional"
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Retrieve your entry
-      tags:
-      - Entry
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 ENTRY_NOT_FOUND
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - CUSTOMER
-  /api/sales/{id}/exclusions/{customerId}:
-    delete:
-      description: |-
-        Removes the exclusion and notifies the customer. Fails with `WRONG_STATUS` from `listClosesAt`.
-
-        **Roles:** `SUPPORT`, `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: saleReadmit
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The entrant's customer ID.
-        in: path
-        name: customerId
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Restore an excluded ballot entry
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 ENTRY_NOT_FOUND
-      - 404 SALE_NOT_FOUND
-      - 409 WRONG_STATUS
-      x-roles:
-      - SUPPORT
-      - ADMIN
-    put:
-      description: |-
-        Emails `reason` to the customer. The exclusion persists if the customer withdraws and enters again. Fails with `WRONG_STATUS` from `exclusionsUntil`, which is halfway between `entriesUntil` and `listClosesAt`, and at least an hour before `listClosesAt` so that the customer can appeal.
-
-        **Roles:** `SUPPORT`, `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: saleExclude
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The entrant's customer ID.
-        in: path
-        name: customerId
-        required: true
-        schema:
-          type: string
-          format: uuid
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NewExclusion"
-        required: true
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Exclude a ballot entry
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 ENTRY_NOT_FOUND
-      - 404 SALE_NOT_FOUND
-      - 409 WRONG_STATUS
-      x-roles:
-      - SUPPORT
-      - ADMIN
-  /api/sales/{id}/holders:
-    get:
-      description: |-
-        Returns the customers with reserved, unpaid units of one wine, sorted by admission `number`.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: releaseReportHolders
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "The zero-based page number, counted from `after` if given; defaults\
-          \ to 0."
-        in: query
-        name: page
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100000
-          minimum: 0
-      - description: "The page size, at most 100; defaults to 20."
-        in: query
-        name: size
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100
-          minimum: 1
-      - description: "The pagination cursor: the ID of the item after which the page\
-          \ starts."
-        in: query
-        name: after
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "Whether to count all items; defaults to true. If false, a long\
-          \ list may stop counting 1,000 items after the start of the page, which\
-          \ is much faster."
-        in: query
-        name: exactTotal
-        required: false
-        schema:
-          type: boolean
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfHolder"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List a release's unpaid reservations
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/lots:
-    get:
-      description: |-
-        Returns all lots (draw entries) in draw order, as a hash chain. Fails with `WRONG_STATUS` until the release is closed or the ballot's entry list is published. Ballot responses include an `ETag`. See `docs/reference/admission-log.md` for the format.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: releaseReportLots
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/x-ndjson:
-              schema:
-                type: string
-                format: binary
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Download the draw entry log
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 SALE_NOT_FOUND
-      - 409 WRONG_STATUS
-  /api/sales/{id}/lots/me:
-    get:
-      description: |-
-        Returns the signed receipt for the caller's latest draw entry, even after the draw. See `docs/reference/admission-log.md` for the format.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`.
-      operationId: releaseReportLotReceipt
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/LotReceipt"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Retrieve your draw receipt
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 ENTRY_NOT_FOUND
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - CUSTOMER
-  /api/sales/{id}/open:
-    post:
-      description: |-
-        Opens the sale immediately; an allocation sends its offers. The request is idempotent. Returns 503 if product-service does not respond within 8 s; the sale then opens when it does.
-
-        - `NOT_ENOUGH_STOCK` (with `available`): none of the wines could open.
-        - `WRONG_STATUS` (with `saleStatus`): also returned while a lottery with an extended window is open.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `WRONG_STATUS`.
-      operationId: saleOpen
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Open a sale
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 NOT_ENOUGH_STOCK
-      - 409 WRONG_STATUS
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/outcomes:
-    get:
-      description: |-
-        Accounts for every bottle in the ballot. The log grows as orders change, and the response includes an `ETag`. Fails with `WRONG_STATUS` until the result is published. Returns 404 for other sale types. See `docs/reference/admission-log.md` for the format.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: releaseReportOutcomes
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/x-ndjson:
-              schema:
-                type: string
-                format: binary
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Download a ballot's outcome log
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 SALE_NOT_FOUND
-      - 409 WRONG_STATUS
-  /api/sales/{id}/pause:
-    post:
-      description: |-
-        Suspends admissions to an open release. The request is idempotent.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: salePause
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Pause a release
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 WRONG_STATUS
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/related-entries:
-    get:
-      description: |-
-        Returns entries that share a `MAILBOX`, entries whose customers' orders share a `PHONE`, `ADDRESS` or `CARD`, and all excluded entries. Groups are sorted largest first and can span pages. Each request compares all entries, so do not poll this endpoint. Returns 404 if the sale is not a ballot, and 503 if user-service is unavailable.
-
-        **Roles:** `SUPPORT`, `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: relatedEntryList
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: "The zero-based page number, counted from `after` if given; defaults\
-          \ to 0."
-        in: query
-        name: page
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100000
-          minimum: 0
-      - description: "The page size, at most 100; defaults to 20."
-        in: query
-        name: size
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100
-          minimum: 1
-      - description: "The pagination cursor: the ID of the item after which the page\
-          \ starts."
-        in: query
-        name: after
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "Whether to count all items; defaults to true. If false, a long\
-          \ list may stop counting 1,000 items after the start of the page, which\
-          \ is much faster."
-        in: query
-        name: exactTotal
-        required: false
-        schema:
-          type: boolean
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfRelatedEntry"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List a ballot's related entries
-      tags:
-      - RelatedEntry
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - SUPPORT
-      - ADMIN
-  /api/sales/{id}/reminder:
-    delete:
-      description: |-
-        Succeeds even if no reminder exists.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
-      operationId: releaseReminderCancel
-      parameters:
-      - description: The release ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Delete a release reminder
-      tags:
-      - ReleaseReminder
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      x-roles:
-      - CUSTOMER
-    put:
-      description: |-
-        Emails the current customer about 15 minutes before the release opens to them or its lottery starts, and again whenever that time changes. Returns 404 for an allocation, and `RELEASE_NOT_PLANNED` if the release is open to everyone or has ended.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `RELEASE_NOT_PLANNED`.
-      operationId: releaseReminderRequest
-      parameters:
-      - description: The release ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Create a release reminder
-      tags:
-      - ReleaseReminder
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 SALE_NOT_FOUND
-      - 409 RELEASE_NOT_PLANNED
-      x-roles:
-      - CUSTOMER
-  /api/sales/{id}/resume:
-    post:
-      description: |-
-        Resumes admissions to an open release that was paused. The request is idempotent.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
-      operationId: saleResume
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Resume a release
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 WRONG_STATUS
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/reviews:
-    get:
-      description: |-
-        Returns groups of paid orders from different customers that share a `MAILBOX`, `PHONE`, `ADDRESS` or `CARD`. Groups with an order on hold come first. Returns 503 if user-service is unavailable.
-
-        **Roles:** `SUPPORT`, `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: reviewGroups
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                type: array
-                items:
-                  $ref: "#/components/schemas/ReviewGroup"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List a release's related orders
-      tags:
-      - Review
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - SUPPORT
-      - ADMIN
-  /api/sales/{id}/statistics:
-    get:
-      description: |-
-        Returns the totals for `requests`, `admitted`, `soldOut`, `duplicates`, `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled`. Each `series` element covers one second and omits zero counts. After the sale ends, `series` retains only the last 90 days.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
-      operationId: releaseReportStatistics
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/StatisticsView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Retrieve release statistics
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 SALE_NOT_FOUND
-  /api/sales/{id}/story:
-    get:
-      description: |-
-        Returns the `text` and `picture` of a release or ballot, if set. The image is served at `/api/shop/pictures/{name}`. Fails with `SALE_NOT_FOUND` for an allocation, whose story is private to listed customers; see `GET /api/allocations/me`.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
-      operationId: storyOfRelease
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleStory"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Retrieve a sale's story
-      tags:
-      - Story
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 SALE_NOT_FOUND
-    put:
-      description: |-
-        Allowed at any time for releases, ballots and allocations. `text` is limited to 2,000 characters per language. Omitted fields are cleared.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: storyReplace
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/StoryForm"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleStory"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Replace a sale's story
-      tags:
-      - Story
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/winners:
-    get:
-      description: |-
-        Returns the entries that received an order in or after the draw, sorted by wine and draw position.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: releaseReportWinners
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: "The zero-based page number, counted from `after` if given; defaults\
-          \ to 0."
-        in: query
-        name: page
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100000
-          minimum: 0
-      - description: "The page size, at most 100; defaults to 20."
-        in: query
-        name: size
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100
-          minimum: 1
-      - description: "The pagination cursor: the ID of the item after which the page\
-          \ starts."
-        in: query
-        name: after
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "Whether to count all items; defaults to true. If false, a long\
-          \ list may stop counting 1,000 items after the start of the page, which\
-          \ is much faster."
-        in: query
-        name: exactTotal
-        required: false
-        schema:
-          type: boolean
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfWinner"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List a ballot's winners
-      tags:
-      - ReleaseReport
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/allocation-requests:
-    get:
-      description: |-
-        Returns the requests for one wine in a sale, starting with the oldest open request.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 404 `SALE_NOT_FOUND`.
-      operationId: allocationRequestAll
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "The zero-based page number, counted from `after` if given; defaults\
-          \ to 0."
-        in: query
-        name: page
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100000
-          minimum: 0
-      - description: "The page size, at most 100; defaults to 20."
-        in: query
-        name: size
-        required: false
-        schema:
-          type: integer
-          format: int32
-          maximum: 100
-          minimum: 1
-      - description: "The pagination cursor: the ID of the item after which the page\
-          \ starts."
-        in: query
-        name: after
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: "Whether to count all items; defaults to true. If false, a long\
-          \ list may stop counting 1,000 items after the start of the page, which\
-          \ is much faster."
-        in: query
-        name: exactTotal
-        required: false
-        schema:
-          type: boolean
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/PageOfAllocationRequestView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List allocation requests
-      tags:
-      - AllocationRequest
-      x-problem-codes:
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/allocation-requests/me:
-    delete:
-      description: |-
-        A granted request cannot be withdrawn.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
-      operationId: allocationRequestWithdraw
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Withdraw your allocation request
-      tags:
-      - AllocationRequest
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 403 INELIGIBLE
-      - 404 SALE_NOT_FOUND
-      - 409 SALE_CLOSED
-      - 409 SALE_NOT_OPEN
-      - 409 ALLOCATION_REQUEST_GRANTED
-      - 409 WRONG_STATUS
-      x-roles:
-      - CUSTOMER
-    get:
-      description: |-
-        `quantity` is the number of units requested beyond `perCustomer` or the caller's share.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
-      operationId: allocationRequestMine
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OwnAllocationRequest"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Retrieve your allocation request
-      tags:
-      - AllocationRequest
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 404 SALE_NOT_FOUND
-      x-roles:
-      - CUSTOMER
-    put:
-      description: |-
-        Requests additional units. In a release, the caller must have an order in the sale, or the request fails with `ENTRY_NOT_FOUND`. In an allocation, any listed customer can make a request until it ends. A granted request cannot be changed.
-
-        When a sale ends, leftover units go to requests before general sale. They are distributed round-robin, oldest request first, with one order per request. While requests are open, the sale also waits for units from unpaid orders. Staff grant later requests manually.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`, `SHOP_ON_HOLIDAY`, `SHOP_NOT_OPEN`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`.
-      operationId: allocationRequestSave
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NewAllocationRequest"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OwnAllocationRequest"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Create or update your allocation request
-      tags:
-      - AllocationRequest
-      x-problem-codes:
-      - 403 ADULT_CHECK_REQUIRED
-      - 403 EMAIL_NOT_CONFIRMED
-      - 403 INELIGIBLE
-      - 404 ENTRY_NOT_FOUND
-      - 404 SALE_NOT_FOUND
-      - 409 SALE_CLOSED
-      - 409 SALE_NOT_OPEN
-      - 409 SHOP_ON_HOLIDAY
-      - 409 SHOP_NOT_OPEN
-      - 409 ALLOCATION_REQUEST_GRANTED
-      - 409 WRONG_STATUS
-      x-roles:
-      - CUSTOMER
-  /api/sales/{id}/allocation-requests/{allocationRequestId}/grant:
-    post:
-      description: |-
-        Places an order at the sale price, payable within `paymentWindow`. `ALLOCATION_REQUEST_GRANTED` includes the existing `orderId`. Fails with `SALE_NOT_CLOSED` until the sale has returned its units to stock.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`, `ALLOCATION_REQUEST_NOT_FOUND`; 409 `CUSTOMER_OWES_PAYMENTS`, `SALE_NOT_CLOSED`, `NOT_ENOUGH_STOCK`, `SHOP_ON_HOLIDAY`, `ALLOCATION_REQUEST_GRANTED`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
-      operationId: allocationRequestGrant
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: The allocation request ID.
-        in: path
-        name: allocationRequestId
-        required: true
-        schema:
-          type: string
-          format: uuid
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NewAllocationRequest"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/AllocationRequestView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Grant an allocation request
-      tags:
-      - AllocationRequest
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 404 ALLOCATION_REQUEST_NOT_FOUND
-      - 409 CUSTOMER_OWES_PAYMENTS
-      - 409 SALE_NOT_CLOSED
-      - 409 NOT_ENOUGH_STOCK
-      - 409 SHOP_ON_HOLIDAY
-      - 409 ALLOCATION_REQUEST_GRANTED
-      - 409 WRONG_STATUS
-      - 503 SELLING_STOPPED
-      x-roles:
-      - ADMIN
-  /api/sales/{id}/write-offs:
-    post:
-      description: |-
-        Removes broken or lost units from the sale. They are deducted from stock shortly afterwards, and cannot be sold in between. `UNITS_PROMISED` includes `promised`. Fails with `WRONG_STATUS` if the sale is only scheduled, is acquiring more units or has ended. Allocations allow write-offs until their leftover units are transferred.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`, `UNITS_PROMISED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`.
-      operationId: saleWriteOff
-      parameters:
-      - description: The sale ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      - description: The product ID of a wine in the sale; defaults to the first wine.
-        in: query
-        name: productId
-        required: false
-        schema:
-          type:
-          - string
-          - "null"
-          format: uuid
-      - description: A unique key that makes the request safe to retry.
-        in: header
-        name: Idempotency-Key
-        schema:
-          type: string
-          maxLength: 255
-          minLength: 1
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/NewWriteOff"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SaleView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Write off a sale's stock
-      tags:
-      - Sale
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 404 SALE_NOT_FOUND
-      - 409 REQUEST_IN_PROGRESS
-      - 409 UNITS_PROMISED
-      - 409 WRONG_STATUS
-      - 422 IDEMPOTENCY_KEY_REUSED
-      x-roles:
-      - ADMIN
-  /api/supplier/deliveries:
-    post:
-      description: |-
-        Each `deliveryId` is counted only once. The quantity is 1 to 1,000,000.
-
-        The request is authenticated by the headers of [Standard Webhooks](https://www.standardwebhooks.com): `webhook-id`, `webhook-timestamp` and `webhook-signature`. The timestamp is in seconds, with a tolerance of 5 minutes. The signature is `v1,` followed by the base64 of the HMAC-SHA256 over `id.timestamp.body`, and several signatures can be separated by spaces. The key is the base64 text after `whsec_` in the secret. A missing header or out-of-range timestamp also returns `BAD_SIGNATURE`.
-
-        **Roles:** none; no authentication is required.
-
-        **Problem codes:** 401 `BAD_SIGNATURE`; 404 `PRODUCT_NOT_FOUND`.
-      operationId: deliveryDeliver
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/DeliveryNotice"
-        required: true
-      responses:
-        "202":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/DeliveryNotice"
-          description: Accepted
-        default:
-          $ref: "#/components/responses/Problem"
-      security: []
-      summary: Receive a supplier delivery
-      tags:
-      - Delivery
-      x-problem-codes:
-      - 401 BAD_SIGNATURE
-      - 404 PRODUCT_NOT_FOUND
   /api/fulfilment:
     get:
       description: |-
@@ -6115,6 +3582,68 @@ paths:
       summary: Retrieve fulfilment options
       tags:
       - Fulfilment
+  /api/holiday:
+    delete:
+      description: |-
+        Reopens the shop immediately, or cancels a scheduled holiday.
+
+        **Roles:** `ADMIN`.
+      operationId: holidayRemove
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: End the holiday
+      tags:
+      - Holiday
+      x-roles:
+      - ADMIN
+    get:
+      description: |-
+        Returns the current or next holiday. While `closed` is true, new orders, entries, allocation requests and grants fail with `SHOP_ON_HOLIDAY`, which includes `until` and `message`. Idempotent retries of earlier orders still return their stored response. A holiday extends customers' deadlines.
+
+        **Roles:** none; no authentication is required.
+      operationId: holidayFind
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HolidayView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Retrieve the holiday
+      tags:
+      - Holiday
+    put:
+      description: |-
+        Replaces any existing holiday. `from` defaults to now, and `until` must be within a year.
+
+        **Roles:** `ADMIN`.
+      operationId: holidaySet
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewHoliday"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HolidayView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Schedule a holiday
+      tags:
+      - Holiday
+      x-roles:
+      - ADMIN
   /api/invoices:
     get:
       description: |-
@@ -6457,6 +3986,63 @@ paths:
       summary: List login providers
       tags:
       - Provider
+  /api/marketing/unsubscribe:
+    get:
+      description: |-
+        Redirects (303) to a confirmation page, without unsubscribing.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 400 `INVALID_LINK`.
+      operationId: marketingAskToEndMarketing
+      parameters:
+      - description: The token from the emailed link.
+        in: query
+        name: token
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "303":
+          description: See Other
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Show the marketing unsubscribe page
+      tags:
+      - Marketing
+      x-problem-codes:
+      - 400 INVALID_LINK
+    post:
+      description: |-
+        One-click unsubscribe (RFC 8058). It is idempotent, accepts any origin and ignores the body. The link never expires, but returns `INVALID_LINK` once the account is deleted.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 400 `INVALID_LINK`.
+      operationId: marketingEndMarketing
+      parameters:
+      - description: The token from the emailed link.
+        in: query
+        name: token
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Unsubscribe from marketing emails
+      tags:
+      - Marketing
+      x-problem-codes:
+      - 400 INVALID_LINK
   /api/notifications:
     get:
       description: |-
@@ -6846,6 +4432,91 @@ paths:
       x-roles:
       - SUPPORT
       - ADMIN
+  /api/offline-payments:
+    get:
+      description: |-
+        Returns orders with an offline payment that is awaited, missing or overpaid, oldest first.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: moneyEntryList
+      parameters:
+      - description: "The balance to filter by: `AWAITED` (the order is unpaid), `MISSING`\
+          \ (the entry that paid it was voided) or `SURPLUS` (overpaid)."
+        in: query
+        name: state
+        required: true
+        schema:
+          type: string
+          enum:
+          - AWAITED
+          - MISSING
+          - SURPLUS
+      - description: The payment method to filter by.
+        in: query
+        name: method
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - PROVIDER
+          - AT_PICKUP
+          - TRANSFER
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfOrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List outstanding offline payments
+      tags:
+      - MoneyEntry
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/opening:
     get:
       description: |-
@@ -6863,27 +4534,6 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       summary: Retrieve the launch checklist
-      tags:
-      - Opening
-      x-roles:
-      - ADMIN
-  /api/opening/identification:
-    get:
-      description: |-
-        `state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
-
-        **Roles:** `ADMIN`.
-      operationId: openingAskAgency
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/ProviderStatus"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Test the identity verification provider
       tags:
       - Opening
       x-roles:
@@ -6931,6 +4581,27 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       summary: Send a test email
+      tags:
+      - Opening
+      x-roles:
+      - ADMIN
+  /api/opening/identification:
+    get:
+      description: |-
+        `state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
+
+        **Roles:** `ADMIN`.
+      operationId: openingAskAgency
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ProviderStatus"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Test the identity verification provider
       tags:
       - Opening
       x-roles:
@@ -7036,7 +4707,7 @@ paths:
           - boolean
           - "null"
       - description: "The search text: an order number, an order, customer, product\
-          \ or sale ID, a promo code, a tracking number, or part of a wine's name."
+          \ or sale ID, a coupon code, a tracking number, or part of a wine's name."
         in: query
         name: q
         required: false
@@ -7117,7 +4788,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `BACKORDER_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `SHOP_NOT_OPEN`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `SHOP_NOT_OPEN`, `SHOP_ON_HOLIDAY`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: orderPlace
       parameters:
       - description: "The time to wait for the order's outcome, in seconds, such as\
@@ -7196,13 +4867,13 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 403 EMAIL_NOT_CONFIRMED
+      - 409 BACKORDER_LIMIT_REACHED
       - 409 COUNTRY_NOT_SERVED
       - 409 FULFILMENT_NOT_POSSIBLE
       - 409 ORDERING_PAUSED
       - 409 REQUEST_IN_PROGRESS
-      - 409 BACKORDER_LIMIT_REACHED
-      - 409 SHOP_ON_HOLIDAY
       - 409 SHOP_NOT_OPEN
+      - 409 SHOP_ON_HOLIDAY
       - 409 UNPAID_LIMIT_REACHED
       - 422 IDEMPOTENCY_KEY_REUSED
       - 503 SELLING_STOPPED
@@ -8120,7 +5791,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 402 `PAYMENT_ACTION_REQUIRED`, `PAYMENT_DECLINED`; 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 402 `PAYMENT_ACTION_REQUIRED`, `PAYMENT_DECLINED`; 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `PAYMENT_METHOD_NOT_OFFERED`, `TOTAL_ROSE`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentPay
       parameters:
       - description: The order ID.
@@ -8192,8 +5863,8 @@ paths:
       - 409 FULFILMENT_NOT_POSSIBLE
       - 409 NOT_PAYABLE
       - 409 PAYMENTS_NOT_SET_UP
-      - 409 TOTAL_ROSE
       - 409 PAYMENT_METHOD_NOT_OFFERED
+      - 409 TOTAL_ROSE
       - 410 PAYMENT_WINDOW_CLOSED
       - 503 PAYMENT_UNAVAILABLE
       - 503 SELLING_STOPPED
@@ -8237,6 +5908,101 @@ paths:
       - 409 WRONG_STATUS
       x-roles:
       - CUSTOMER
+  /api/orders/{id}/payment-method:
+    put:
+      description: |-
+        The order's customer or `SUPPORT` selects `AT_PICKUP` or `TRANSFER`, and the order stays `NOTPAYED`. With `AT_PICKUP`, the customer gets a `pickupCode` and the order cannot be shipped. Group restrictions and limits do not apply to `SUPPORT`. After five selections, fails with `PAYMENT_METHOD_NOT_OFFERED`.
+
+        Only the first selection moves `paymentDueAt`, and later extension requests are rejected. Returns 503 until the stock reservation has been extended. The first selection requires a confirmed email address; otherwise the customer gets `EMAIL_NOT_CONFIRMED` and `SUPPORT` gets `CUSTOMER_NOT_CONFIRMED`.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `BACKORDER_LIMIT_REACHED`, `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `PAYMENT_METHOD_NOT_OFFERED`, `SHOP_ON_HOLIDAY`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+      operationId: offlinePaymentChoose
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaymentMethodChoice"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Select an offline payment method
+      tags:
+      - OfflinePayment
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 EMAIL_NOT_CONFIRMED
+      - 404 ORDER_NOT_FOUND
+      - 409 BACKORDER_LIMIT_REACHED
+      - 409 COUNTRY_NOT_SERVED
+      - 409 CUSTOMER_NOT_CONFIRMED
+      - 409 FULFILMENT_MISSING
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 NOT_PAYABLE
+      - 409 ORDERING_PAUSED
+      - 409 PAYMENT_METHOD_NOT_OFFERED
+      - 409 SHOP_ON_HOLIDAY
+      - 409 TOTAL_ROSE
+      - 409 UNPAID_LIMIT_REACHED
+      - 410 PAYMENT_WINDOW_CLOSED
+      - 503 PAYMENT_UNAVAILABLE
+      - 503 SELLING_STOPPED
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ADMIN
+  /api/orders/{id}/payment-methods:
+    get:
+      description: |-
+        Returns the methods that the shop and the order's sale offer to the customer, with their payment windows. Using any other method fails with `PAYMENT_METHOD_NOT_OFFERED` and the allowed `methods`.
+
+        If bank transfer is offered or selected, the response includes the `account` and the `reference` to quote: an ISO 11649 creditor reference, or the order number for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode` is an EPC QR code for the outstanding balance. Fetch it again whenever the order changes.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
+      operationId: orderPaymentMethodsList
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderPaymentMethods"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List an order's payment methods
+      tags:
+      - OrderPaymentMethods
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/payment-sessions:
     post:
       description: |-
@@ -8246,7 +6012,7 @@ paths:
 
         **Roles:** `CUSTOMER`.
 
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `PAYMENT_METHOD_NOT_OFFERED`, `TOTAL_ROSE`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentStart
       parameters:
       - description: The order ID.
@@ -8281,8 +6047,8 @@ paths:
       - 409 FULFILMENT_NOT_POSSIBLE
       - 409 NOT_PAYABLE
       - 409 PAYMENTS_NOT_SET_UP
-      - 409 TOTAL_ROSE
       - 409 PAYMENT_METHOD_NOT_OFFERED
+      - 409 TOTAL_ROSE
       - 410 PAYMENT_WINDOW_CLOSED
       - 503 PAYMENT_UNAVAILABLE
       - 503 SELLING_STOPPED
@@ -8876,101 +6642,6 @@ paths:
       - OrderDiagnostics
       x-roles:
       - ADMIN
-  /api/orders/{id}/payment-method:
-    put:
-      description: |-
-        The order's customer or `SUPPORT` selects `AT_PICKUP` or `TRANSFER`, and the order stays `NOTPAYED`. With `AT_PICKUP`, the customer gets a `pickupCode` and the order cannot be shipped. Group restrictions and limits do not apply to `SUPPORT`. After five selections, fails with `PAYMENT_METHOD_NOT_OFFERED`.
-
-        Only the first selection moves `paymentDueAt`, and later extension requests are rejected. Returns 503 until the stock reservation has been extended. The first selection requires a confirmed email address; otherwise the customer gets `EMAIL_NOT_CONFIRMED` and `SUPPORT` gets `CUSTOMER_NOT_CONFIRMED`.
-
-        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
-
-        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `BACKORDER_LIMIT_REACHED`, `SHOP_ON_HOLIDAY`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `PAYMENT_METHOD_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
-      operationId: offlinePaymentChoose
-      parameters:
-      - description: The order ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/PaymentMethodChoice"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OrderView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Select an offline payment method
-      tags:
-      - OfflinePayment
-      x-problem-codes:
-      - 403 CONFLICT_OF_INTEREST
-      - 403 EMAIL_NOT_CONFIRMED
-      - 404 ORDER_NOT_FOUND
-      - 409 COUNTRY_NOT_SERVED
-      - 409 CUSTOMER_NOT_CONFIRMED
-      - 409 FULFILMENT_MISSING
-      - 409 FULFILMENT_NOT_POSSIBLE
-      - 409 NOT_PAYABLE
-      - 409 ORDERING_PAUSED
-      - 409 BACKORDER_LIMIT_REACHED
-      - 409 SHOP_ON_HOLIDAY
-      - 409 TOTAL_ROSE
-      - 409 UNPAID_LIMIT_REACHED
-      - 409 PAYMENT_METHOD_NOT_OFFERED
-      - 410 PAYMENT_WINDOW_CLOSED
-      - 503 PAYMENT_UNAVAILABLE
-      - 503 SELLING_STOPPED
-      x-roles:
-      - CUSTOMER
-      - CELLAR
-      - SUPPORT
-      - ADMIN
-  /api/orders/{id}/payment-methods:
-    get:
-      description: |-
-        Returns the methods that the shop and the order's sale offer to the customer, with their payment windows. Using any other method fails with `PAYMENT_METHOD_NOT_OFFERED` and the allowed `methods`.
-
-        If bank transfer is offered or selected, the response includes the `account` and the `reference` to quote: an ISO 11649 creditor reference, or the order number for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode` is an EPC QR code for the outstanding balance. Fetch it again whenever the order changes.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 404 `ORDER_NOT_FOUND`.
-      operationId: orderPaymentMethodsList
-      parameters:
-      - description: The order ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/OrderPaymentMethods"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: List an order's payment methods
-      tags:
-      - OrderPaymentMethods
-      x-problem-codes:
-      - 404 ORDER_NOT_FOUND
-      x-roles:
-      - CUSTOMER
   /api/orders/{id}/withdrawals:
     get:
       description: |-
@@ -13028,6 +10699,2302 @@ paths:
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
+  /api/sales:
+    get:
+      description: |-
+        Returns releases and ballots, most recently created first. Allocations are not included. See `GET /api/sales/{id}` for details of the fields.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+      operationId: saleList
+      parameters:
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      - description: Whether to list only scheduled and open sales.
+        in: query
+        name: current
+        required: false
+        schema:
+          type: boolean
+          default: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfSaleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: List sales
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+    post:
+      description: |-
+        Schedules a release (flash sale), allocation or ballot, and reserves its stock. Any `missing` units are reserved as they arrive.
+
+        - `tiers` open in sequence. Each targets a grade or group, and the last is open to all customers. A tier whose group does not exist admits no one. A tier can sell `quantity` units before the next opens.
+        - `paymentWindow` applies to waitlist and allocation request orders. It is an ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00.
+        - `story` has the same format as in `PUT /api/sales/{id}/story`.
+        - `paymentMethods` restricts the shop's payment methods, unless that would leave a customer with none.
+        - `safeguards` protect against bots. `lotteryWindow` ranges from `PT1S` (the default) to `PT10M`. `confirmedBefore` admits accounts whose email address was confirmed or imported before that time. `boughtBefore: true` admits customers who paid for an order before the sale was created, unless that money was returned in full. If both are set, either is sufficient. `reviewed: true` puts related orders on a `REVIEW` hold.
+
+        **Multiple wines.** Any sale accepts 1 to 12 `items` instead of `productId`, `quantity` and `price`. They share its name, schedule, tiers, safeguards and payment methods. An item's `tiers` has one element per sale tier, and omitted limits default to the sale's. `minimumBottles` (up to 999) is the minimum order size. A wine with insufficient stock does not block the others, and joins when its stock arrives.
+
+        **Ballots** require `ballot`, and do not support tiers, waitlists, entry queues, pausing or allocation requests. The schedule must satisfy `startsAt` < `entriesUntil` ≤ `listClosesAt` < `drawAt` < `endsAt`, with entries open for at most eight weeks. By default, the list closes at `entriesUntil`, a customer can win every wine, and the randomness beacon is used if configured. The beacon proves fairness only to entrants who see the list before `drawAt`, so allow at least an hour after `listClosesAt`. `usesBeacon` fails with 400 if the server cannot verify a known beacon round.
+
+        **Allocations** (`kind: "ALLOCATION"`) let listed customers order their shares until `endsAt`. Offers are sent once a wine's stock is fully reserved, and again for each further wine. Each customer gets one offer and one reminder. Offers include `message` (up to 2,000 characters). `leftover.to` is `SALE` (the default), `RELEASE` or `STAFF`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
+      operationId: saleCreate
+      parameters:
+      - description: A unique key that makes the request safe to retry.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            example:
+              name: Merlot 2021
+              productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
+              quantity: 120
+              perCustomer: 2
+              hasWaitlist: true
+              startsAt: 2027-03-05T01:00:00Z
+              endsAt: 2027-03-06T01:00:00Z
+            schema:
+              $ref: "#/components/schemas/NewSale"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleView"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Create a sale
+      tags:
+      - Sale
+      x-problem-codes:
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
+  /api/sales/receipt-keys:
+    get:
+      description: |-
+        Returns the public keys for entry receipts as a JWK set.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+      operationId: releaseReportReceiptKeys
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: {}
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: List receipt verification keys
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+  /api/sales/{id}:
+    delete:
+      description: |-
+        Closes and hides a sale that has had no participants, and returns its units to stock. An allocation's open offers are withdrawn by email.
+
+        - `SALE_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an allocation order.
+        - `SALE_IS_TARGET_RELEASE`: the sale is the target of an allocation's `leftover`.
+        - `SALE_STILL_OPEN`: applies from when the sale's units are allotted (at the earliest 5 s before its start) until shortly after it closes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `SALE_HAS_CUSTOMERS`, `SALE_IS_TARGET_RELEASE`, `SALE_STILL_OPEN`.
+      operationId: saleDelete
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Delete a sale
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 SALE_HAS_CUSTOMERS
+      - 409 SALE_IS_TARGET_RELEASE
+      - 409 SALE_STILL_OPEN
+      x-roles:
+      - ADMIN
+    get:
+      description: |-
+        `price` is null until it is known. A `SCHEDULED` sale with the `reason` `NOT_ENOUGH_STOCK` has only `available` units, and does not open until the `missing` units arrive. A `PAUSED` sale's `reason` is `OPERATOR` or `DRIFT`.
+
+        `items` lists each wine. The matching top-level fields describe the first wine, with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`, `SCHEDULED` and `CLOSED` that any item has, and `cancellationMessage` is present only if all wines were cancelled.
+
+        Ballots include `ballot`, in which large counts can be 5 s stale. A ballot is `OPEN` from `startsAt` to `endsAt`, and until then released bottles go to the next entries in the draw. `endsAt` is extended if the draw has not happened by then, and by any shop holiday after the draw.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+      operationId: saleOne
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Retrieve a sale
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 SALE_NOT_FOUND
+    patch:
+      description: |-
+        All fields can be updated until 5 s before the start, or before the lottery opens if its window is longer than the default. After that, only `endsAt`, `paymentWindow`, `paymentMethods` and `quantity` can change. Added units go to the waitlist first, and removed units return to stock. Send `null` to clear `price`, `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `paymentMethods`. `ballot` is replaced as a whole.
+
+        - `WRONG_STATUS`: includes `saleStatus`.
+        - `NOT_ENOUGH_STOCK`: `available` is the maximum quantity. Increasing `quantity` can also time out with 503 after 2 s; retry the request.
+        - `UNITS_PROMISED`: `promised` is the minimum quantity.
+        - `TERMS_PROMISED`: `term` identifies the field. Once a ballot has an entry, or while customers await a release's draw or are on its waitlist, an update cannot shorten `paymentWindow`, bring `endsAt` forward, remove a payment method from any customer, or reduce `quantity`.
+
+        **Multiple wines.** Quantity, price and limits apply to `productId`, or to the first wine by default. `items` replaces all wines, which can be added, removed or reordered until one of them has its stock allotted. A wine that is to receive an allocation's leftovers cannot be removed or moved to first place (`SALE_IS_TARGET_RELEASE`). An allocation's list must be empty before another wine becomes the first. If the update is rejected for one wine, none changes, with one exception: when several open wines request more units, successful increases are kept despite `NOT_ENOUGH_STOCK`.
+
+        **Allocations** cannot change wine or price once their stock is reserved, and `quantity` must cover all shares and manual grants. After opening, `endsAt` can only move later. Other fields are still updated when the request fails with `NOT_ENOUGH_STOCK`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `SALE_IS_TARGET_RELEASE`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
+      operationId: saleChange
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SalePatch"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Update a sale
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 NOT_ENOUGH_STOCK
+      - 409 OVER_ALLOCATED
+      - 409 SALE_IS_TARGET_RELEASE
+      - 409 TERMS_PROMISED
+      - 409 UNITS_PROMISED
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/admissions:
+    get:
+      description: |-
+        Returns all admissions in order, as a tamper-evident hash chain. Fails with `WRONG_STATUS` until the release is closed or the ballot's result is published. Ballot responses include an `ETag`. See `docs/reference/admission-log.md` for the format.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: releaseReportAdmissions
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/x-ndjson:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Download the admission log
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 SALE_NOT_FOUND
+      - 409 WRONG_STATUS
+  /api/sales/{id}/allocation-requests:
+    get:
+      description: |-
+        Returns the requests for one wine in a sale, starting with the oldest open request.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: allocationRequestAll
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfAllocationRequestView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List allocation requests
+      tags:
+      - AllocationRequest
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/allocation-requests/me:
+    delete:
+      description: |-
+        A granted request cannot be withdrawn.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`; 409 `ALLOCATION_REQUEST_GRANTED`, `SALE_CLOSED`, `SALE_NOT_OPEN`, `WRONG_STATUS`.
+      operationId: allocationRequestWithdraw
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Withdraw your allocation request
+      tags:
+      - AllocationRequest
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 INELIGIBLE
+      - 404 SALE_NOT_FOUND
+      - 409 ALLOCATION_REQUEST_GRANTED
+      - 409 SALE_CLOSED
+      - 409 SALE_NOT_OPEN
+      - 409 WRONG_STATUS
+      x-roles:
+      - CUSTOMER
+    get:
+      description: |-
+        `quantity` is the number of units requested beyond `perCustomer` or the caller's share.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+      operationId: allocationRequestMine
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnAllocationRequest"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve your allocation request
+      tags:
+      - AllocationRequest
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+    put:
+      description: |-
+        Requests additional units. In a release, the caller must have an order in the sale, or the request fails with `ENTRY_NOT_FOUND`. In an allocation, any listed customer can make a request until it ends. A granted request cannot be changed.
+
+        When a sale ends, leftover units go to requests before general sale. They are distributed round-robin, oldest request first, with one order per request. While requests are open, the sale also waits for units from unpaid orders. Staff grant later requests manually.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `ALLOCATION_REQUEST_GRANTED`, `SALE_CLOSED`, `SALE_NOT_OPEN`, `SHOP_NOT_OPEN`, `SHOP_ON_HOLIDAY`, `WRONG_STATUS`.
+      operationId: allocationRequestSave
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewAllocationRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnAllocationRequest"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Create or update your allocation request
+      tags:
+      - AllocationRequest
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 EMAIL_NOT_CONFIRMED
+      - 403 INELIGIBLE
+      - 404 ENTRY_NOT_FOUND
+      - 404 SALE_NOT_FOUND
+      - 409 ALLOCATION_REQUEST_GRANTED
+      - 409 SALE_CLOSED
+      - 409 SALE_NOT_OPEN
+      - 409 SHOP_NOT_OPEN
+      - 409 SHOP_ON_HOLIDAY
+      - 409 WRONG_STATUS
+      x-roles:
+      - CUSTOMER
+  /api/sales/{id}/allocation-requests/{allocationRequestId}/grant:
+    post:
+      description: |-
+        Places an order at the sale price, payable within `paymentWindow`. `ALLOCATION_REQUEST_GRANTED` includes the existing `orderId`. Fails with `SALE_NOT_CLOSED` until the sale has returned its units to stock.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ALLOCATION_REQUEST_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `ALLOCATION_REQUEST_GRANTED`, `CUSTOMER_OWES_PAYMENTS`, `NOT_ENOUGH_STOCK`, `SALE_NOT_CLOSED`, `SHOP_ON_HOLIDAY`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
+      operationId: allocationRequestGrant
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: The allocation request ID.
+        in: path
+        name: allocationRequestId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewAllocationRequest"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AllocationRequestView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Grant an allocation request
+      tags:
+      - AllocationRequest
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ALLOCATION_REQUEST_NOT_FOUND
+      - 404 SALE_NOT_FOUND
+      - 409 ALLOCATION_REQUEST_GRANTED
+      - 409 CUSTOMER_OWES_PAYMENTS
+      - 409 NOT_ENOUGH_STOCK
+      - 409 SALE_NOT_CLOSED
+      - 409 SHOP_ON_HOLIDAY
+      - 409 WRONG_STATUS
+      - 503 SELLING_STOPPED
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/allocations:
+    get:
+      description: |-
+        For a multi-wine allocation, each row includes `items`, and `productId` selects the wine for the top-level fields. The CSV export repeats its columns for each additional wine (`quantity2`, `taken2` and so on), and can be imported again. Returns 503 if user-service is unavailable.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: listDownload
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of the wine for the top-level fields; defaults
+          to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/ListedShare"
+          description: The response is a file instead if `Accept` is text/csv.
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve an allocation list
+      tags:
+      - List
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+    put:
+      description: |-
+        Saves up to 5,000 rows atomically. A customer with quantity 0 can only make an allocation request. Customers are notified if their quantity changes. Removed customers keep their orders, lose their request and cannot order more; those with an order get no email. For multiple wines, send `quantities` in the order of `items` instead of `quantity`. Quantities for a cancelled wine are ignored.
+
+        Returns 400 with the `row` of each error if an email address is duplicated or is not a customer's confirmed address, or if a quantity is below what the customer has already ordered. `OVER_ALLOCATED` includes `available` and `productId`. Fails with `WRONG_STATUS` after the allocation ends. Returns 503 if user-service is unavailable.
+
+        **File upload.** Send long lists as a file, because JSON may exceed the 256 KB limit. Use one row per customer, with the fields `email`, `quantity`, `quantity2` and so on. Every wine needs a column, and an empty cell means 0.
+
+        Without a column mapping, the email column is the one containing `@`. The quantity column is headed `quantity`, `bottles`, `수량`, or the title of a wine whose stock is reserved. Only in a file without headings, the quantity comes from the sole integer column, and quantities for multiple wines follow the email address in the order of `items`. One cell can also hold an address and a quantity separated by a space.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `WRONG_STATUS`.
+      operationId: listReplace
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: "The header row number, starting at 1; 0 if there is none."
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type:
+              - array
+              - "null"
+              items:
+                $ref: "#/components/schemas/NewShare"
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+          text/csv:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AllocationView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Replace an allocation list
+      tags:
+      - List
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 OVER_ALLOCATED
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/allocations/columns:
+    post:
+      description: |-
+        Returns the column mapping for a file without importing it.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`.
+      operationId: listColumns
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: "The header row number, starting at 1; 0 if there is none."
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+          text/csv:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FilePreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Preview an allocation file's columns
+      tags:
+      - List
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/allocations/grants:
+    post:
+      description: |-
+        Places an order from the units not assigned to any share or order. Fails with `ADULT_CHECK_REQUIRED` if the customer has not passed age verification.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_ON_HOLIDAY`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+      operationId: listGive
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: A unique key that makes the request safe to retry.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewGrant"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ShareOrder"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Grant allocation units to a customer
+      tags:
+      - List
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 OVER_ALLOCATED
+      - 409 REQUEST_IN_PROGRESS
+      - 409 SHOP_ON_HOLIDAY
+      - 409 WRONG_STATUS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      - 503 SELLING_STOPPED
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/allocations/log:
+    get:
+      description: |-
+        Returns the log for one wine in the allocation, newest first.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: listLog
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfLoggedAction"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List an allocation's activity
+      tags:
+      - List
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/allocations/preview:
+    post:
+      description: |-
+        Takes the same file as `PUT /api/sales/{id}/allocations`, and returns each row's customer or `fault`, plus `quantities` for multiple wines. The list is not saved, but the column mapping is remembered.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`.
+      operationId: listPreview
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: "The header row number, starting at 1; 0 if there is none."
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+          text/csv:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CheckedList"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Validate an allocation list
+      tags:
+      - List
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/allocations/suggestion:
+    get:
+      description: |-
+        Distributes the units in proportion to each customer's recent spending, net of refunds and chargebacks, using the Sainte-Laguë method. Nothing is saved. For multiple wines, each row includes `quantities`, and `productId` selects the wine for the top-level fields.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: listSuggest
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "The purchase history to consider, in months."
+        in: query
+        name: months
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 24
+          maximum: 120
+          minimum: 1
+      - description: The maximum units of each wine per customer.
+        in: query
+        name: perCustomer
+        required: false
+        schema:
+          type: integer
+          format: int32
+          default: 6
+          maximum: 999
+          minimum: 1
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SuggestedList"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Suggest an allocation list
+      tags:
+      - List
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/audit:
+    get:
+      description: |-
+        Returns one wine's unit counts from Redis and from the database, and the `drift` between them.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: releaseReportAudit
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AuditView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Audit a release's stock
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/cancellation:
+    get:
+      description: |-
+        Returns the cancellation's progress, or `SALE_NOT_FOUND` if the sale was not cancelled.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: saleCancellationProgress
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: "The product ID, for the cancellation of one wine."
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleCancellationView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve a sale cancellation
+      tags:
+      - SaleCancellation
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+    post:
+      description: |-
+        Closes the sale, then cancels and refunds its orders asynchronously. The request is idempotent and allowed in any status. Shipped and collected orders are not cancelled, and are listed in `sent`. Each customer with an admission, waitlist place, draw entry or offer gets one email with `message`, which the sale exposes as `cancellationMessage`. A cancelled allocation grants no requests, and all its units go on general sale regardless of `leftover`.
+
+        With `productId`, only that wine is cancelled: its lines are removed and refunded, and its customers are emailed. Other lines remain, unless an unpaid order's total would be too small to charge. `cancelled` then counts the orders that lost the wine. A release ends when its last open wine is cancelled.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: saleCancellationCreate
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: "The product ID, to cancel only one wine."
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewSaleCancellation"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleCancellationView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Cancel a sale
+      tags:
+      - SaleCancellation
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/close:
+    post:
+      description: |-
+        Closes the sale, or ends an allocation's ordering period. The request is idempotent.
+
+        Fails with `TERMS_PROMISED` while draw entries are waiting, either in a release with an extended `lotteryWindow` or for released units in a drawn ballot. Before its draw, a ballot with entrants fails with `WRONG_STATUS`. Cancel such a sale instead, which notifies its entrants.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `TERMS_PROMISED`, `WRONG_STATUS`.
+      operationId: saleClose
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Close a sale
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 TERMS_PROMISED
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/entries:
+    get:
+      description: |-
+        Returns entry outcomes, newest first. Repeated rejections are listed once. Entries are retained for 30 days after the sale.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: releaseReportEntries
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The entry outcome to filter by.
+        in: query
+        name: outcome
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          enum:
+          - ADMITTED
+          - WAITLISTED
+          - SOLD_OUT
+          - ALREADY_ENTERED
+          - INELIGIBLE
+          - SALE_NOT_OPEN
+          - SALE_CLOSED
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfPastEntry"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a release's entries
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+    post:
+      description: |-
+        Entering a release has one of these outcomes:
+
+        - 201 `ADMITTED`, with `Location`: order `orderId` was placed, and `number` is the admission number, starting at 1. If the order ends unpaid, the customer can enter again.
+        - 202 `WAITLISTED`: the customer is on the waitlist at `position`. Each released unit goes to the first customer in line, who is emailed and must pay within `paymentWindow`.
+        - 202 `QUEUED`, with `Retry-After`: the customer is in the entry queue. Retry after `retryAfter` seconds, with `ticket` in the `Queue-Ticket` header.
+        - 202 `IN_LOTTERY`, only if `lotteryWindow` exceeds one second: retry at `drawAt` with the same `Idempotency-Key` for the result. A losing entry gets `WAITLISTED`, even without `hasWaitlist`. It gets `SOLD_OUT` if it requests more than can become available, or `IN_LOTTERY` if the next tier's lottery is already open.
+
+        Entries are all-or-nothing by default. With `acceptsFewer: true`, the customer gets whatever is available at their turn, including in a lottery or on the waitlist. A retry with the same `Idempotency-Key` keeps its place until the sale ends.
+
+        - `INVALID_REQUEST`: also returned if the quantity exceeds `perCustomer`, or the body is several kilobytes long.
+        - `INVALID_TICKET`: the ticket is forged, used up or issued to another customer.
+        - `INELIGIBLE`: the customer can never enter this sale.
+        - `CONFLICT_OF_INTEREST`: the caller is a staff member, and the sale is a ballot or a release that they made decisions about.
+        - `SALE_NOT_OPEN`: the sale is paused, or has not reached this customer's `startsAt`, which the error includes.
+        - `ALREADY_ENTERED`: includes the `orderId` of the customer's unpaid order, or of the last paid order if another entry would exceed `perCustomer`.
+        - `IDEMPOTENCY_KEY_REUSED`: the key was used with a different `quantity` or `acceptsFewer`.
+        - `SERVICE_UNAVAILABLE`: Redis is unavailable, or the customer's previous request is still in progress.
+
+        **Multiple wines.** Send `items` instead of `quantity`, which refers to the first wine. The entry produces one admission and one order. Without `acceptsFewer`, the customer gets every wine in full or `SOLD_OUT`, and only single-wine entries can join a waitlist. With it, the customer gets what remains of each wine and joins the waitlist for each sold-out wine; reusing an admission's key with an added wine then returns the original admission. A wine that is cancelled or awaiting stock counts as sold out and has no waitlist. Each filled waitlist position becomes a separate order. The top-level `position` in the response is the best position across `items`.
+
+        **Minimum order.** `BELOW_MINIMUM` includes the `minimumBottles` that currently applies to the customer: the sale's minimum or, if lower, all that the customer has bought and could still get. Other customers' unpaid orders do not lower it, because their bottles may be released. Only bottles that the entry would get immediately count towards it. Draw entries are checked on submission, and waitlist positions have no minimum.
+
+        **Ballots** return 202 `IN_LOTTERY`. The entry replaces the customer's previous one, and a receipt is emailed unless nothing changed. `SALE_NOT_OPEN` also applies to a wine awaiting stock. `SALE_CLOSED` applies after `entriesUntil` and to a cancelled wine.
+
+        **Allocations** return 201 `ADMITTED` with one order for all requested units, or fail; `acceptsFewer` is ignored. Units released by an earlier order can be ordered again. The request fails with 400 if a wine is not on offer or the quantity exceeds the remaining share, `INELIGIBLE` without a share, and `ALREADY_ENTERED` if an order is unpaid or the share is used up. `minimumBottles` is capped at the sum of the customer's shares, and applies to every order.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 400 `INVALID_TICKET`; 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `SALE_NOT_FOUND`; 409 `ALREADY_ENTERED`, `BELOW_MINIMUM`, `REQUEST_IN_PROGRESS`, `SALE_CLOSED`, `SALE_NOT_OPEN`, `SHOP_NOT_OPEN`, `SHOP_ON_HOLIDAY`, `SOLD_OUT`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
+      operationId: entryEnter
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The entry queue ticket from a previous `QUEUED` response.
+        in: header
+        name: Queue-Ticket
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      - description: A unique key that makes the request safe to retry.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            example:
+              quantity: 2
+              acceptsFewer: true
+            schema:
+              $ref: "#/components/schemas/NewEntry"
+      responses:
+        "201":
+          content:
+            application/json:
+              example:
+                outcome: ADMITTED
+                orderId: 01a3f5c4-02d8-7f19-b6c2-3e9a41d07f55
+                number: 17
+                receipt: SIGNED-RECEIPT
+              schema:
+                $ref: "#/components/schemas/EntryView"
+          description: ADMITTED
+        "202":
+          content:
+            application/json:
+              example:
+                outcome: WAITLISTED
+                position: 4
+              schema:
+                $ref: "#/components/schemas/EntryView"
+          description: "WAITLISTED, QUEUED or IN_LOTTERY"
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Enter a sale
+      tags:
+      - Entry
+      x-problem-codes:
+      - 400 INVALID_TICKET
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 CONFLICT_OF_INTEREST
+      - 403 EMAIL_NOT_CONFIRMED
+      - 403 INELIGIBLE
+      - 404 SALE_NOT_FOUND
+      - 409 ALREADY_ENTERED
+      - 409 BELOW_MINIMUM
+      - 409 REQUEST_IN_PROGRESS
+      - 409 SALE_CLOSED
+      - 409 SALE_NOT_OPEN
+      - 409 SHOP_NOT_OPEN
+      - 409 SHOP_ON_HOLIDAY
+      - 409 SOLD_OUT
+      - 409 WRONG_STATUS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      - 503 SELLING_STOPPED
+      x-roles:
+      - CUSTOMER
+  /api/sales/{id}/entries/me:
+    delete:
+      description: |-
+        Leaves the sale's waitlist, entry queue or lottery. A ballot entry can be withdrawn until `entriesUntil`, and the withdrawal is confirmed by email. For an allocation, this declines the offer: the customer gets no reminder, but keeps the share until the allocation ends.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `NOT_WAITING`, `SALE_NOT_FOUND`; 409 `SALE_CLOSED`, `SALE_NOT_OPEN`.
+      operationId: entryLeave
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: "The product ID, to withdraw from only one wine."
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Withdraw your entry
+      tags:
+      - Entry
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 INELIGIBLE
+      - 404 NOT_WAITING
+      - 404 SALE_NOT_FOUND
+      - 409 SALE_CLOSED
+      - 409 SALE_NOT_OPEN
+      x-roles:
+      - CUSTOMER
+    get:
+      description: |-
+        Fails with `ENTRY_NOT_FOUND` if the caller has no entry, unless `optional=true`. For a multi-wine release, returns the latest unpaid order, or otherwise the latest paid one; position changes are not pushed. For an allocation, returns the latest order that has not ended.
+
+        After a ballot's draw, the outcome is `ADMITTED` with the latest `orderId`, or `WAITLISTED` if the entry has not won yet. Each item then includes its `place`, the units originally ordered (`won`), and any published winnings that the shop can no longer supply (`lost`). An excluded entry has `excluded: true`, and an `exclusionReason` until the ballot ends.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`.
+      operationId: entryMine
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: True to return 204 instead of 404 if there is no entry.
+        in: query
+        name: optional
+        required: false
+        schema:
+          type: boolean
+          default: false
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EntryView"
+          description: OK
+        "204":
+          description: "No entry, if it is optional"
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve your entry
+      tags:
+      - Entry
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 ENTRY_NOT_FOUND
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+  /api/sales/{id}/exclusions/{customerId}:
+    delete:
+      description: |-
+        Removes the exclusion and notifies the customer. Fails with `WRONG_STATUS` from `listClosesAt`.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: saleReadmit
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The entrant's customer ID.
+        in: path
+        name: customerId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Restore an excluded ballot entry
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ENTRY_NOT_FOUND
+      - 404 SALE_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - SUPPORT
+      - ADMIN
+    put:
+      description: |-
+        Emails `reason` to the customer. The exclusion persists if the customer withdraws and enters again. Fails with `WRONG_STATUS` from `exclusionsUntil`, which is halfway between `entriesUntil` and `listClosesAt`, and at least an hour before `listClosesAt` so that the customer can appeal.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: saleExclude
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The entrant's customer ID.
+        in: path
+        name: customerId
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewExclusion"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Exclude a ballot entry
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ENTRY_NOT_FOUND
+      - 404 SALE_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/sales/{id}/holders:
+    get:
+      description: |-
+        Returns the customers with reserved, unpaid units of one wine, sorted by admission `number`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: releaseReportHolders
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfHolder"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a release's unpaid reservations
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/lots:
+    get:
+      description: |-
+        Returns all lots (draw entries) in draw order, as a hash chain. Fails with `WRONG_STATUS` until the release is closed or the ballot's entry list is published. Ballot responses include an `ETag`. See `docs/reference/admission-log.md` for the format.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: releaseReportLots
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/x-ndjson:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Download the draw entry log
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 SALE_NOT_FOUND
+      - 409 WRONG_STATUS
+  /api/sales/{id}/lots/me:
+    get:
+      description: |-
+        Returns the signed receipt for the caller's latest draw entry, even after the draw. See `docs/reference/admission-log.md` for the format.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `SALE_NOT_FOUND`.
+      operationId: releaseReportLotReceipt
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LotReceipt"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve your draw receipt
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 ENTRY_NOT_FOUND
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+  /api/sales/{id}/open:
+    post:
+      description: |-
+        Opens the sale immediately; an allocation sends its offers. The request is idempotent. Returns 503 if product-service does not respond within 8 s; the sale then opens when it does.
+
+        - `NOT_ENOUGH_STOCK` (with `available`): none of the wines could open.
+        - `WRONG_STATUS` (with `saleStatus`): also returned while a lottery with an extended window is open.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `WRONG_STATUS`.
+      operationId: saleOpen
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Open a sale
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 NOT_ENOUGH_STOCK
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/outcomes:
+    get:
+      description: |-
+        Accounts for every bottle in the ballot. The log grows as orders change, and the response includes an `ETag`. Fails with `WRONG_STATUS` until the result is published. Returns 404 for other sale types. See `docs/reference/admission-log.md` for the format.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: releaseReportOutcomes
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/x-ndjson:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Download a ballot's outcome log
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 SALE_NOT_FOUND
+      - 409 WRONG_STATUS
+  /api/sales/{id}/pause:
+    post:
+      description: |-
+        Suspends admissions to an open release. The request is idempotent.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: salePause
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Pause a release
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/related-entries:
+    get:
+      description: |-
+        Returns entries that share a `MAILBOX`, entries whose customers' orders share a `PHONE`, `ADDRESS` or `CARD`, and all excluded entries. Groups are sorted largest first and can span pages. Each request compares all entries, so do not poll this endpoint. Returns 404 if the sale is not a ballot, and 503 if user-service is unavailable.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: relatedEntryList
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfRelatedEntry"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a ballot's related entries
+      tags:
+      - RelatedEntry
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/sales/{id}/reminder:
+    delete:
+      description: |-
+        Succeeds even if no reminder exists.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
+      operationId: releaseReminderCancel
+      parameters:
+      - description: The release ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Delete a release reminder
+      tags:
+      - ReleaseReminder
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      x-roles:
+      - CUSTOMER
+    put:
+      description: |-
+        Emails the current customer about 15 minutes before the release opens to them or its lottery starts, and again whenever that time changes. Returns 404 for an allocation, and `RELEASE_NOT_PLANNED` if the release is open to everyone or has ended.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`; 409 `RELEASE_NOT_PLANNED`.
+      operationId: releaseReminderRequest
+      parameters:
+      - description: The release ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Create a release reminder
+      tags:
+      - ReleaseReminder
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 SALE_NOT_FOUND
+      - 409 RELEASE_NOT_PLANNED
+      x-roles:
+      - CUSTOMER
+  /api/sales/{id}/resume:
+    post:
+      description: |-
+        Resumes admissions to an open release that was paused. The request is idempotent.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `WRONG_STATUS`.
+      operationId: saleResume
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Resume a release
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/reviews:
+    get:
+      description: |-
+        Returns groups of paid orders from different customers that share a `MAILBOX`, `PHONE`, `ADDRESS` or `CARD`. Groups with an order on hold come first. Returns 503 if user-service is unavailable.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: reviewGroups
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  $ref: "#/components/schemas/ReviewGroup"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a release's related orders
+      tags:
+      - Review
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/sales/{id}/statistics:
+    get:
+      description: |-
+        Returns the totals for `requests`, `admitted`, `soldOut`, `duplicates`, `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled`. Each `series` element covers one second and omits zero counts. After the sale ends, `series` retains only the last 90 days.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+      operationId: releaseReportStatistics
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StatisticsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Retrieve release statistics
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 SALE_NOT_FOUND
+  /api/sales/{id}/story:
+    get:
+      description: |-
+        Returns the `text` and `picture` of a release or ballot, if set. The image is served at `/api/shop/pictures/{name}`. Fails with `SALE_NOT_FOUND` for an allocation, whose story is private to listed customers; see `GET /api/allocations/me`.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `SALE_NOT_FOUND`.
+      operationId: storyOfRelease
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleStory"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Retrieve a sale's story
+      tags:
+      - Story
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 SALE_NOT_FOUND
+    put:
+      description: |-
+        Allowed at any time for releases, ballots and allocations. `text` is limited to 2,000 characters per language. Omitted fields are cleared.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: storyReplace
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/StoryForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleStory"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Replace a sale's story
+      tags:
+      - Story
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/winners:
+    get:
+      description: |-
+        Returns the entries that received an order in or after the draw, sorted by wine and draw position.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `SALE_NOT_FOUND`.
+      operationId: releaseReportWinners
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: "Whether to count all items; defaults to true. If false, a long\
+          \ list may stop counting 1,000 items after the start of the page, which\
+          \ is much faster."
+        in: query
+        name: exactTotal
+        required: false
+        schema:
+          type: boolean
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfWinner"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List a ballot's winners
+      tags:
+      - ReleaseReport
+      x-problem-codes:
+      - 404 SALE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/sales/{id}/write-offs:
+    post:
+      description: |-
+        Removes broken or lost units from the sale. They are deducted from stock shortly afterwards, and cannot be sold in between. `UNITS_PROMISED` includes `promised`. Fails with `WRONG_STATUS` if the sale is only scheduled, is acquiring more units or has ended. Allocations allow write-offs until their leftover units are transferred.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `SALE_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`, `UNITS_PROMISED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`.
+      operationId: saleWriteOff
+      parameters:
+      - description: The sale ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
+        name: productId
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      - description: A unique key that makes the request safe to retry.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewWriteOff"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SaleView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Write off a sale's stock
+      tags:
+      - Sale
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 SALE_NOT_FOUND
+      - 409 REQUEST_IN_PROGRESS
+      - 409 UNITS_PROMISED
+      - 409 WRONG_STATUS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
   /api/ses/notifications:
     post:
       description: |-
@@ -13789,6 +13756,39 @@ paths:
       - 409 SETTINGS_CHANGED
       x-roles:
       - ADMIN
+  /api/settings/payment-methods:
+    put:
+      description: |-
+        At least one method must have no `groupIds`, and one must work for all customers. Payment windows range from `PT1M` to `P14D`. `TRANSFER` requires a bank account; omit `account` to keep the current one. A `number` starting with two letters and two digits must be a valid IBAN. Changing the account requires step-up authentication: a login within the last five minutes. Send the complete section as `value`, and the `version` you last read as `basedOn`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 409 `NO_PAYMENT_METHOD`, `SETTINGS_CHANGED`.
+      operationId: settingsSavePaymentMethods
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditPaymentMethodsForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Update payment methods
+      tags:
+      - Settings
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 409 NO_PAYMENT_METHOD
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/pickup:
     put:
       description: |-
@@ -14008,39 +14008,6 @@ paths:
       tags:
       - Settings
       x-problem-codes:
-      - 409 SETTINGS_CHANGED
-      x-roles:
-      - ADMIN
-  /api/settings/payment-methods:
-    put:
-      description: |-
-        At least one method must have no `groupIds`, and one must work for all customers. Payment windows range from `PT1M` to `P14D`. `TRANSFER` requires a bank account; omit `account` to keep the current one. A `number` starting with two letters and two digits must be a valid IBAN. Changing the account requires step-up authentication: a login within the last five minutes. Send the complete section as `value`, and the `version` you last read as `basedOn`.
-
-        **Roles:** `ADMIN`.
-
-        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 409 `NO_PAYMENT_METHOD`, `SETTINGS_CHANGED`.
-      operationId: settingsSavePaymentMethods
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/EditPaymentMethodsForm"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/SettingsView"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Update payment methods
-      tags:
-      - Settings
-      x-problem-codes:
-      - 401 INSUFFICIENT_USER_AUTHENTICATION
-      - 409 NO_PAYMENT_METHOD
       - 409 SETTINGS_CHANGED
       x-roles:
       - ADMIN
@@ -14562,6 +14529,39 @@ paths:
       - SUPPORT
       - ACCOUNTING
       - ADMIN
+  /api/supplier/deliveries:
+    post:
+      description: |-
+        Each `deliveryId` is counted only once. The quantity is 1 to 1,000,000.
+
+        The request is authenticated by the headers of [Standard Webhooks](https://www.standardwebhooks.com): `webhook-id`, `webhook-timestamp` and `webhook-signature`. The timestamp is in seconds, with a tolerance of 5 minutes. The signature is `v1,` followed by the base64 of the HMAC-SHA256 over `id.timestamp.body`, and several signatures can be separated by spaces. The key is the base64 text after `whsec_` in the secret. A missing header or out-of-range timestamp also returns `BAD_SIGNATURE`.
+
+        **Roles:** none; no authentication is required.
+
+        **Problem codes:** 401 `BAD_SIGNATURE`; 404 `PRODUCT_NOT_FOUND`.
+      operationId: deliveryDeliver
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeliveryNotice"
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DeliveryNotice"
+          description: Accepted
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Receive a supplier delivery
+      tags:
+      - Delivery
+      x-problem-codes:
+      - 401 BAD_SIGNATURE
+      - 404 PRODUCT_NOT_FOUND
   /api/today:
     get:
       description: |-
@@ -15056,37 +15056,6 @@ paths:
       - 429 LOGIN_LOCKED
       x-roles:
       - CUSTOMER
-  /api/users/me/marketing:
-    put:
-      description: |-
-        Consent takes effect once the email address is confirmed. Each change is confirmed by email. If age verification identified the user as a minor, opting in returns `UNDER_AGE` until they pass it.
-
-        **Roles:** `CUSTOMER`.
-
-        **Problem codes:** 403 `UNDER_AGE`.
-      operationId: marketingDecideOnMarketing
-      requestBody:
-        content:
-          application/json:
-            schema:
-              $ref: "#/components/schemas/MarketingConsentChange"
-        required: true
-      responses:
-        "200":
-          content:
-            application/json:
-              schema:
-                $ref: "#/components/schemas/Profile"
-          description: OK
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Update your marketing consent
-      tags:
-      - Marketing
-      x-problem-codes:
-      - 403 UNDER_AGE
-      x-roles:
-      - CUSTOMER
   /api/users/me/confirmations:
     post:
       description: |-
@@ -15248,6 +15217,37 @@ paths:
       - 403 FRESH_LOGIN_REQUIRED
       - 404 NOT_FOUND
       - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
+  /api/users/me/marketing:
+    put:
+      description: |-
+        Consent takes effect once the email address is confirmed. Each change is confirmed by email. If age verification identified the user as a minor, opting in returns `UNDER_AGE` until they pass it.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `UNDER_AGE`.
+      operationId: marketingDecideOnMarketing
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MarketingConsentChange"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Profile"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Update your marketing consent
+      tags:
+      - Marketing
+      x-problem-codes:
+      - 403 UNDER_AGE
       x-roles:
       - CUSTOMER
   /api/users/me/passkeys:
@@ -15678,36 +15678,6 @@ paths:
       - SUPPORT
       - ACCOUNTING
       - ADMIN
-  /api/users/{id}/marketing-consent:
-    delete:
-      description: |-
-        Staff can withdraw consent, but only the customer can give it.
-
-        **Roles:** `SUPPORT`, `ADMIN`.
-
-        **Problem codes:** 404 `NOT_FOUND`.
-      operationId: customerRecordWithdrawConsent
-      parameters:
-      - description: The customer ID.
-        in: path
-        name: id
-        required: true
-        schema:
-          type: string
-          format: uuid
-      responses:
-        "204":
-          description: No Content
-        default:
-          $ref: "#/components/responses/Problem"
-      summary: Withdraw a customer's marketing consent
-      tags:
-      - CustomerRecord
-      x-problem-codes:
-      - 404 NOT_FOUND
-      x-roles:
-      - SUPPORT
-      - ADMIN
   /api/users/{id}/block:
     delete:
       description: |-
@@ -15810,7 +15780,7 @@ paths:
       description: |-
         Deletes the account as `DELETE /api/users/me` does, and emails the customer a confirmation. Requires a login within the last five minutes.
 
-        Returns `CUSTOMER_IN_SALE` while the customer has an entry, a waitlist position or an open order in a sale that has not closed, and 503 if order-service is unavailable.
+        Returns `CUSTOMER_IN_SALE` while the customer has an entry, a waitlist place or an open order in a sale that has not closed, and 503 if order-service is unavailable.
 
         **Roles:** `ADMIN`.
 
@@ -15838,6 +15808,36 @@ paths:
       - 409 ACCOUNT_OF_STAFF
       - 409 CUSTOMER_IN_SALE
       x-roles:
+      - ADMIN
+  /api/users/{id}/marketing-consent:
+    delete:
+      description: |-
+        Staff can withdraw consent, but only the customer can give it.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
+      operationId: customerRecordWithdrawConsent
+      parameters:
+      - description: The customer ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Withdraw a customer's marketing consent
+      tags:
+      - CustomerRecord
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - SUPPORT
       - ADMIN
   /api/users/{id}/note:
     put:
@@ -16678,10 +16678,6 @@ components:
       type: object
       description: A request to claim an imported account.
       properties:
-        marketing:
-          type: boolean
-          description: Whether the customer consents to marketing; omit to keep an
-            imported consent.
         locale:
           type: string
           description: The preferred language.
@@ -16689,6 +16685,10 @@ components:
           - ko
           - en
           - fr
+        marketing:
+          type: boolean
+          description: Whether the customer consents to marketing; omit to keep an
+            imported consent.
         name:
           type: string
           description: The customer's name.
@@ -16712,18 +16712,18 @@ components:
       type: object
       description: An imported account that can be claimed.
       properties:
-        marketing:
-          type: boolean
-          description: Whether marketing consent was imported with the account.
         email:
           type: string
           description: The email address.
+        marketing:
+          type: boolean
+          description: Whether marketing consent was imported with the account.
         name:
           type: string
           description: The imported name.
       required:
-      - marketing
       - email
+      - marketing
       - name
     AccountToLink:
       type: object
@@ -16765,12 +16765,6 @@ components:
       type: object
       description: An operator action on a dead letter.
       properties:
-        kind:
-          type: string
-          description: The action type.
-          enum:
-          - REDRIVE
-          - DISCARD
         at:
           type: string
           format: date-time
@@ -16781,13 +16775,19 @@ components:
         error:
           type: string
           description: Why the redrive failed.
+        kind:
+          type: string
+          description: The action type.
+          enum:
+          - REDRIVE
+          - DISCARD
         reason:
           type: string
           description: Why the operator discarded the message.
       required:
-      - kind
       - at
       - by
+      - kind
     Address:
       type: object
       description: A delivery address.
@@ -16873,40 +16873,6 @@ components:
       - countries
       - optionalPostalCode
       - withoutPostalCode
-    MarketingChoice:
-      type: object
-      description: An entry in a customer's marketing consent history.
-      properties:
-        agreed:
-          type: boolean
-          description: "True if consent was given, false if it was withdrawn."
-        decidedAt:
-          type: string
-          format: date-time
-          description: When the decision was made.
-        source:
-          type: string
-          description: Where the decision came from.
-          enum:
-          - SIGN_UP
-          - ACCOUNT
-          - LINK
-          - STAFF
-          - IMPORT
-          - AGE_CHECK
-      required:
-      - agreed
-      - decidedAt
-      - source
-    MarketingConsentChange:
-      type: object
-      description: A marketing consent update.
-      properties:
-        agreed:
-          type: boolean
-          description: "True to give consent, false to withdraw it."
-      required:
-      - agreed
     AgeForm:
       type: object
       description: The age verification settings to save.
@@ -16935,6 +16901,34 @@ components:
           - ACCESS
       required:
       - adultCheck
+    AgreedConditions:
+      type: object
+      description: "The delivery, VAT and return conditions that apply to an order."
+      properties:
+        deliveryCost:
+          type: integer
+          format: int64
+          description: "The delivery cost for one bottle in the order's zone, in minor\
+            \ units of the shop's currency."
+        deliveryFreeFrom:
+          type: integer
+          format: int64
+          description: "The free delivery threshold, in minor units of the shop's\
+            \ currency; absent if there is none."
+        export:
+          type: boolean
+          description: True for a VAT-exempt export; otherwise absent.
+        vatPercent:
+          type: number
+          description: "The destination's VAT rate, as a percentage; it can change\
+            \ until the order is paid."
+        withdrawalDays:
+          type: integer
+          format: int32
+          description: "The return period, in days."
+      required:
+      - deliveryCost
+      - withdrawalDays
     AllocationItem:
       type: object
       description: One wine in an allocation.
@@ -16985,6 +16979,44 @@ components:
       - productId
       - quantity
       - status
+    AllocationRequestView:
+      type: object
+      description: "An allocation request: a customer's request for additional units."
+      properties:
+        customerId:
+          type: string
+          format: uuid
+          description: The customer ID.
+        granted:
+          type: integer
+          format: int32
+          description: "The number of units granted, if any."
+        id:
+          type: string
+          format: uuid
+          description: The allocation request ID.
+        orderId:
+          type: string
+          format: uuid
+          description: "The ID of the order placed for the request, if any."
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units requested.
+        requestedAt:
+          type: string
+          format: date-time
+          description: When the request was made.
+        saleId:
+          type: string
+          format: uuid
+          description: The sale ID.
+      required:
+      - customerId
+      - id
+      - quantity
+      - requestedAt
+      - saleId
     AllocationTotals:
       type: object
       description: "An allocation's totals, excluding ended orders."
@@ -17014,14 +17046,14 @@ components:
           type: integer
           format: int32
           description: The units paid for.
-        taken:
-          type: integer
-          format: int32
-          description: The units ordered from shares.
         requested:
           type: integer
           format: int32
           description: The additional units requested.
+        taken:
+          type: integer
+          format: int32
+          description: The units ordered from shares.
       required:
       - customers
       - free
@@ -17029,8 +17061,8 @@ components:
       - granted
       - listed
       - paid
-      - taken
       - requested
+      - taken
     AllocationView:
       type: object
       description: The staff view of an allocation. Top-level wine fields describe
@@ -17066,6 +17098,11 @@ components:
         name:
           type: string
           description: The allocation name.
+        paymentMethods:
+          type: array
+          description: The accepted payment methods; defaults to the shop's methods.
+          items:
+            $ref: "#/components/schemas/OfferedMethod"
         price:
           type: integer
           format: int64
@@ -17101,11 +17138,6 @@ components:
         totals:
           $ref: "#/components/schemas/AllocationTotals"
           description: The unit totals; absent in list responses.
-        paymentMethods:
-          type: array
-          description: The accepted payment methods; defaults to the shop's methods.
-          items:
-            $ref: "#/components/schemas/OfferedMethod"
       required:
       - endsAt
       - id
@@ -17120,10 +17152,6 @@ components:
       description: The content and audience of an announcement about either a sale
         or products.
       properties:
-        saleId:
-          type: string
-          format: uuid
-          description: The ID of the release or allocation to announce.
         groupId:
           type: string
           format: uuid
@@ -17140,6 +17168,10 @@ components:
           maxItems: 6
           minItems: 0
           x-nullable: true
+        saleId:
+          type: string
+          format: uuid
+          description: The ID of the release or allocation to announce.
         subject:
           $ref: "#/components/schemas/AnnouncementSubject"
           description: "The email subject, by language code."
@@ -17229,10 +17261,6 @@ components:
           type: string
           description: "The staff member who last saved, scheduled or stopped the\
             \ announcement."
-        saleId:
-          type: string
-          format: uuid
-          description: The ID of the release or allocation to announce.
         groupId:
           type: string
           format: uuid
@@ -17257,6 +17285,10 @@ components:
           format: int32
           description: The number of customers for whom an email has been created
             so far.
+        saleId:
+          type: string
+          format: uuid
+          description: The ID of the release or allocation to announce.
         sendAt:
           type: string
           format: date-time
@@ -17860,48 +17892,6 @@ components:
           description: The paid order's ID.
       required:
       - orderId
-    SaleCancellationView:
-      type: object
-      description: The progress of a sale cancellation.
-      properties:
-        cancelled:
-          type: integer
-          format: int32
-          description: "The number of orders cancelled, or from which the wine was\
-            \ removed."
-        finished:
-          type: boolean
-          description: Whether the cancellation is complete.
-        message:
-          type: string
-          description: The cancellation message sent to customers.
-        open:
-          type: integer
-          format: int32
-          description: The number of orders still to cancel.
-        requestedAt:
-          type: string
-          format: date-time
-          description: When the cancellation was requested.
-        sent:
-          type: array
-          description: "The IDs of orders that were already shipped or collected,\
-            \ and are not cancelled."
-          items:
-            type: string
-            format: uuid
-        told:
-          type: integer
-          format: int32
-          description: The number of customers notified.
-      required:
-      - cancelled
-      - finished
-      - message
-      - open
-      - requestedAt
-      - sent
-      - told
     Campaign:
       type: object
       description: A coupon campaign.
@@ -18100,7 +18090,7 @@ components:
           description: "The alcohol by volume, in percent."
         advertised:
           type: boolean
-          description: Whether the product is being advertised; false while marketing
+          description: Whether the product is being advertised; false while advertising
             is suspended.
         allergens:
           type:
@@ -18540,19 +18530,19 @@ components:
       type: object
       description: The checkout options for a new order.
       properties:
-        stores:
-          type: array
-          description: The stores that accept pick-up orders.
-          items:
-            $ref: "#/components/schemas/Store"
         methods:
           type: array
           description: The payment methods available to the caller.
           items:
             $ref: "#/components/schemas/OrderPaymentMethod"
+        stores:
+          type: array
+          description: The stores that accept pick-up orders.
+          items:
+            $ref: "#/components/schemas/Store"
       required:
-      - stores
       - methods
+      - stores
     Choice:
       type: object
       description: A facet value. The filter accepts its name in any language; vintages
@@ -18686,62 +18676,6 @@ components:
           description: Whether to also invalidate unused coupons.
       required:
       - reason
-    Holiday:
-      type: object
-      description: "A holiday, during which the shop accepts no new orders."
-      properties:
-        from:
-          type: string
-          format: date-time
-          description: When the holiday starts.
-        message:
-          $ref: "#/components/schemas/LocalizedText"
-          description: The notice shown to customers.
-        until:
-          type: string
-          format: date-time
-          description: When the shop reopens.
-      required:
-      - from
-      - message
-      - until
-    HolidayMessage:
-      type: object
-      description: "A holiday notice, by language."
-      properties:
-        en:
-          type: string
-          description: The English text.
-          maxLength: 300
-          minLength: 1
-          pattern: ^\s*\S
-        fr:
-          type: string
-          description: The French text.
-          maxLength: 300
-          minLength: 1
-          pattern: ^\s*\S
-        ko:
-          type: string
-          description: The Korean text.
-          maxLength: 300
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - en
-      - ko
-    HolidayView:
-      type: object
-      description: The shop's holiday status.
-      properties:
-        closed:
-          type: boolean
-          description: Whether the shop is currently closed.
-        holiday:
-          $ref: "#/components/schemas/Holiday"
-          description: "The current or next holiday, if any."
-      required:
-      - closed
     Code:
       type: object
       description: A request to confirm two-factor authentication.
@@ -18801,34 +18735,6 @@ components:
       - created
       - duplicates
       - incomplete
-    AgreedConditions:
-      type: object
-      description: "The delivery, VAT and return conditions that apply to an order."
-      properties:
-        deliveryCost:
-          type: integer
-          format: int64
-          description: "The delivery cost for one bottle in the order's zone, in minor\
-            \ units of the shop's currency."
-        deliveryFreeFrom:
-          type: integer
-          format: int64
-          description: "The free delivery threshold, in minor units of the shop's\
-            \ currency; absent if there is none."
-        export:
-          type: boolean
-          description: True for a VAT-exempt export; otherwise absent.
-        vatPercent:
-          type: number
-          description: "The destination's VAT rate, as a percentage; it can change\
-            \ until the order is paid."
-        withdrawalDays:
-          type: integer
-          format: int32
-          description: "The return period, in days."
-      required:
-      - deliveryCost
-      - withdrawalDays
     Confirmation:
       type: object
       description: A request to confirm an email address.
@@ -18975,31 +18881,6 @@ components:
       required:
       - quantity
       - reason
-    PickupPayment:
-      type: object
-      description: A payment taken at pick-up.
-      properties:
-        amount:
-          type: integer
-          format: int64
-          description: "The exact outstanding balance, in minor units of the shop's\
-            \ currency."
-          exclusiveMinimum: 0
-        id:
-          type: string
-          format: uuid
-          description: "A client-generated entry ID, which makes the request idempotent."
-        means:
-          type: string
-          description: How the money was paid.
-          enum:
-          - CASH
-          - CARD
-          - TRANSFER
-      required:
-      - amount
-      - id
-      - means
     CountryRules:
       type: object
       description: A country's legal requirements and suggested settings.
@@ -19253,6 +19134,11 @@ components:
       description: "The limits on stock that one customer can reserve without paying.\
         \ Orders from sales are excluded, because sales have their own limits."
       properties:
+        backorderUnitsMax:
+          type: integer
+          format: int32
+          description: The maximum number of units of one product across a customer's
+            backorders.
         bottlesMax:
           type: integer
           format: int32
@@ -19269,16 +19155,11 @@ components:
           description: "How long a customer who reaches `lapsedOrdersMax` cannot order,\
             \ as an ISO 8601 duration; counted from the end of the first of those\
             \ orders."
-        backorderUnitsMax:
-          type: integer
-          format: int32
-          description: The maximum number of units of one product across a customer's
-            backorders.
       required:
+      - backorderUnitsMax
       - bottlesMax
       - lapsedOrdersMax
       - pause
-      - backorderUnitsMax
     CustomerNote:
       type: object
       description: A staff note about a customer.
@@ -19295,11 +19176,6 @@ components:
       type: object
       description: The merchant's records about a customer.
       properties:
-        marketing:
-          type: array
-          description: "The marketing consent history, newest first."
-          items:
-            $ref: "#/components/schemas/MarketingChoice"
         block:
           $ref: "#/components/schemas/AccountBlock"
           description: "The account block, if any."
@@ -19315,12 +19191,17 @@ components:
           type: string
           format: date-time
           description: "When the account was imported, if it was."
+        marketing:
+          type: array
+          description: "The marketing consent history, newest first."
+          items:
+            $ref: "#/components/schemas/MarketingChoice"
         note:
           type: string
           description: "The staff note, if any."
       required:
-      - marketing
       - groups
+      - marketing
     CustomerRemark:
       type: object
       description: The customer import rows that share an error or warning.
@@ -19402,19 +19283,53 @@ components:
       - data
       - timestamp
       - type
+    DataLoss:
+      type: object
+      description: A loss of committed transactions after a database failover or restore.
+        Both times use the database's clock.
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The data loss ID.
+        lostAfter:
+          type: string
+          format: date-time
+          description: The time before which all committed transactions are intact.
+        noticedAt:
+          type: string
+          format: date-time
+          description: When the service detected the loss; all lost transactions are
+            older.
+      required:
+      - id
+      - lostAfter
+      - noticedAt
+    DataLossResolution:
+      type: object
+      description: A request to mark a data loss as resolved.
+      properties:
+        reason:
+          type: string
+          description: Why the data loss is considered resolved.
+          maxLength: 500
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - reason
     DatabaseState:
       type: object
       description: The health of one service's database servers.
       properties:
+        dataLoss:
+          $ref: "#/components/schemas/DataLoss"
+          description: "The unresolved data loss, if any."
         differingClocks:
           type: array
           description: The servers whose clocks differ from the responding instance's
             by more than two seconds.
           items:
             $ref: "#/components/schemas/ClockOffset"
-        dataLoss:
-          $ref: "#/components/schemas/DataLoss"
-          description: "The unresolved data loss, if any."
         service:
           type: string
           description: The service name.
@@ -19768,55 +19683,6 @@ components:
       - countries
       - postalCodes
       - prices
-    OfflinePaymentView:
-      type: object
-      description: "An order's offline payment: at pick-up or by bank transfer."
-      properties:
-        entries:
-          type: array
-          description: The recorded payments and repayments; staff only.
-          items:
-            $ref: "#/components/schemas/MoneyEntry"
-        inDoubt:
-          type: boolean
-          description: "True while the audit flags the order, even after it has ended;\
-            \ staff only."
-        missing:
-          type: integer
-          format: int64
-          description: "The outstanding balance, in minor units of the shop's currency."
-        received:
-          type: integer
-          format: int64
-          description: "The amount recorded, less repaid overpayments, in minor units\
-            \ of the shop's currency."
-        reinstatedAs:
-          type: string
-          format: uuid
-          description: The ID of the order that this expired order's payment moved
-            to.
-        reinstates:
-          type: string
-          format: uuid
-          description: The ID of the expired order whose late payment moved to this
-            order.
-        surplus:
-          type: integer
-          format: int64
-          description: "The overpayment that staff must repay, in minor units of the\
-            \ shop's currency."
-        method:
-          type: string
-          description: The offline payment method.
-          enum:
-          - PROVIDER
-          - AT_PICKUP
-          - TRANSFER
-      required:
-      - missing
-      - received
-      - surplus
-      - method
     DirectoryEntry:
       type: object
       description: A customer directory entry.
@@ -20232,6 +20098,21 @@ components:
       required:
       - basedOn
       - value
+    EditPaymentMethodsForm:
+      type: object
+      description: "An update to one settings section, with optimistic locking."
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          description: The settings version that the client last read.
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/PaymentMethodsForm"
+          description: The complete new contents of the section.
+      required:
+      - basedOn
+      - value
     EditPickupForm:
       type: object
       description: "An update to one settings section, with optimistic locking."
@@ -20292,21 +20173,116 @@ components:
       required:
       - basedOn
       - value
-    EditPaymentMethodsForm:
+    EmailPreview:
       type: object
-      description: "An update to one settings section, with optimistic locking."
+      description: A rendered email.
       properties:
-        basedOn:
-          type: integer
-          format: int64
-          description: The settings version that the client last read.
-          minimum: 0
-        value:
-          $ref: "#/components/schemas/PaymentMethodsForm"
-          description: The complete new contents of the section.
+        html:
+          type: string
+          description: The HTML body.
+        subject:
+          type: string
+          description: The subject line.
+        text:
+          type: string
+          description: The plain-text body.
       required:
-      - basedOn
-      - value
+      - html
+      - subject
+      - text
+    EmailSummary:
+      type: object
+      description: An email and its delivery status.
+      properties:
+        attempts:
+          type: integer
+          format: int32
+          description: The number of send attempts.
+        cause:
+          type: string
+          description: The identifier of the event that triggered the email.
+        createdAt:
+          type: string
+          format: date-time
+          description: The creation time.
+        id:
+          type: string
+          format: uuid
+          description: The email ID.
+        kind:
+          type: string
+          description: "The email type; not an enum, because later versions may add\
+            \ types."
+        language:
+          type: string
+          description: The email language; absent until the first attempt.
+        lastError:
+          type: string
+          description: "The most recent error, if any."
+        recipient:
+          type: string
+          description: The recipient's address; absent if unknown or if the account
+            was deleted.
+        sentAt:
+          type: string
+          format: date-time
+          description: When the email was sent.
+        status:
+          type: string
+          description: "The delivery status. `IN_DOUBT` means that the provider may\
+            \ or may not have sent the email, and `WITHDRAWN` that it was dropped,\
+            \ for example because it expired."
+          enum:
+          - WAITING_FOR_ADDRESS
+          - PENDING
+          - SENDING
+          - SENT
+          - FAILED
+          - IN_DOUBT
+          - WITHDRAWN
+          - SUPPRESSED
+          - RECIPIENT_LEFT
+        subject:
+          type: string
+          description: The subject line; absent until the first attempt.
+      required:
+      - attempts
+      - cause
+      - createdAt
+      - id
+      - kind
+      - status
+    EmailTest:
+      type: object
+      description: The email provider and the result of the last test email.
+      properties:
+        bounced:
+          type: boolean
+          description: "Whether a bounce or complaint was reported for the address,\
+            \ which can happen after the provider accepts the email."
+        last:
+          $ref: "#/components/schemas/EmailSummary"
+          description: The last test email; absent if none was requested.
+        provider:
+          type: string
+          description: The configured email provider.
+          enum:
+          - NONE
+          - SIMULATOR
+          - SES
+          - SMTP
+      required:
+      - bounced
+      - provider
+    EmailText:
+      type: object
+      description: The content of an email.
+      properties:
+        text:
+          type: string
+          description: "The plain-text body, without codes or link tokens."
+      required:
+      - text
     EndLogin:
       type: object
       description: A request to revoke a session.
@@ -20432,336 +20408,6 @@ components:
             \ when retrying."
       required:
       - outcome
-    SalePatch:
-      type: object
-      description: A partial update of a sale. Omitted fields are unchanged.
-      properties:
-        arrivalsPerSecond:
-          type:
-          - integer
-          - "null"
-          format: int32
-          description: "The entry queue's admission rate, in customers per second,\
-            \ or 0 for no limit; null resets it to the default."
-        ballot:
-          $ref: "#/components/schemas/BallotForm"
-          description: "The ballot's schedule and rules, replaced as a whole."
-        endsAt:
-          type: string
-          format: date-time
-          description: When the sale ends.
-        items:
-          type: array
-          description: "The wines on offer, replacing all existing items."
-          items:
-            $ref: "#/components/schemas/NewSaleItem"
-          maxItems: 12
-          minItems: 1
-          x-nullable: true
-        message:
-          type:
-          - string
-          - "null"
-          description: The message in an allocation's future offers; null removes
-            it.
-        minimumBottles:
-          type:
-          - integer
-          - "null"
-          format: int32
-          description: "The minimum order size, in bottles; null removes the minimum."
-        name:
-          type: string
-          description: The sale name.
-          maxLength: 200
-          minLength: 0
-          pattern: "^(?:\\P{Cc}*[^\\s\\p{Cc}]\\P{Cc}*)$"
-        paymentWindow:
-          type:
-          - string
-          - "null"
-          format: duration
-          description: "The payment window for waitlist, ballot, allocation request\
-            \ and staff-placed orders, as an ISO 8601 duration; null resets it to\
-            \ the shop's default."
-        perCustomer:
-          type: integer
-          format: int32
-          description: "The purchase limit per customer, in units."
-          maximum: 999
-          minimum: 1
-        price:
-          type:
-          - integer
-          - "null"
-          format: int64
-          description: "The unit price, in minor units of the shop's currency; null\
-            \ resets it to the list price."
-        productId:
-          type: string
-          format: uuid
-          description: The product ID.
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units (bottles or cases) in the sale.
-          maximum: 1000000
-          minimum: 1
-        safeguards:
-          description: "The bot protection settings, replaced as a whole; null removes\
-            \ them."
-          oneOf:
-          - $ref: "#/components/schemas/Safeguards"
-          - type: "null"
-        startsAt:
-          type: string
-          format: date-time
-          description: When the sale is scheduled to start.
-        tiers:
-          type:
-          - array
-          - "null"
-          description: The access tiers; null opens the sale to all customers at once.
-          items:
-            $ref: "#/components/schemas/Tier"
-          x-nullable: true
-        hasWaitlist:
-          type: boolean
-          description: Whether customers can join a waitlist once the release sells
-            out.
-        paymentMethods:
-          type:
-          - array
-          - "null"
-          description: The accepted payment methods; null resets them to the shop's
-            methods.
-          items:
-            $ref: "#/components/schemas/PaymentMethodForm"
-          x-nullable: true
-    SaleItem:
-      type: object
-      description: One wine in a sale.
-      properties:
-        cancellationMessage:
-          type: string
-          description: The merchant's cancellation message; present only after cancellation.
-        missing:
-          type: integer
-          format: int32
-          description: The additional units needed before the sale can open.
-        perCustomer:
-          type: integer
-          format: int32
-          description: "The purchase limit per customer, in units."
-        price:
-          type: integer
-          format: int64
-          description: "The unit price, in minor units of the shop's currency, once\
-            \ known."
-        productId:
-          type: string
-          format: uuid
-          description: The product ID.
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units (bottles or cases) in the sale.
-        remaining:
-          type: integer
-          format: int64
-          description: "The units available to a new customer, excluding those reserved\
-            \ for later tiers."
-        status:
-          type: string
-          description: The sale status of this wine.
-          enum:
-          - SCHEDULED
-          - OPEN
-          - SOLD_OUT
-          - PAUSED
-          - CLOSED
-        tiers:
-          type: array
-          description: "The access tiers, in opening order. Without tiers, the sale\
-            \ opens to all customers at once."
-          items:
-            $ref: "#/components/schemas/Tier"
-        unpaid:
-          type: integer
-          format: int64
-          description: The reserved units that are released unless paid for; present
-            only while the sale is open.
-        waiting:
-          type: integer
-          format: int64
-          description: The number of customers on the waitlist.
-      required:
-      - perCustomer
-      - productId
-      - quantity
-      - remaining
-      - status
-      - waiting
-    SaleStory:
-      type: object
-      description: The merchant's description of a sale.
-      properties:
-        picture:
-          type: string
-          description: "The file name of an uploaded image, served under `/api/shop/pictures/`."
-        text:
-          $ref: "#/components/schemas/LocalizedText"
-          description: "The description as plain text, with line breaks preserved."
-    SaleView:
-      type: object
-      description: A sale. Top-level wine fields describe the first item.
-      properties:
-        arrivalsPerSecond:
-          type: integer
-          format: int32
-          description: "The entry queue's admission rate, in customers per second,\
-            \ or 0 for no limit; defaults to 2,000."
-        available:
-          type: integer
-          format: int32
-          description: The units in stock for the sale; present only if stock is insufficient.
-        ballot:
-          $ref: "#/components/schemas/BallotView"
-          description: The rules and progress; ballots only.
-        cancellationMessage:
-          type: string
-          description: The merchant's cancellation message; present only after cancellation.
-        endsAt:
-          type: string
-          format: date-time
-          description: When the sale ends.
-        id:
-          type: string
-          format: uuid
-          description: The sale ID.
-        items:
-          type: array
-          description: The wines on offer.
-          items:
-            $ref: "#/components/schemas/SaleItem"
-        kind:
-          type: string
-          description: The sale type; absent for a release.
-          enum:
-          - RELEASE
-          - ALLOCATION
-          - BALLOT
-        lotteryHash:
-          type: string
-          description: The hash of the secret that orders lottery entries before an
-            opening.
-        minimumBottles:
-          type: integer
-          format: int32
-          description: "The minimum order size across the sale's wines, in bottles;\
-            \ 0 for no minimum."
-        missing:
-          type: integer
-          format: int32
-          description: The additional units needed before the sale can open.
-        name:
-          type: string
-          description: The sale name.
-        now:
-          type: string
-          format: date-time
-          description: "The server time, for countdowns that must not depend on the\
-            \ client's clock."
-        paymentWindow:
-          type: string
-          format: duration
-          description: "The payment window for waitlist, ballot, allocation request\
-            \ and staff-placed orders, as an ISO 8601 duration; absent for the shop's\
-            \ default, which a release or ballot adopts when it opens."
-        perCustomer:
-          type: integer
-          format: int32
-          description: "The purchase limit per customer, counting paid and unpaid\
-            \ units."
-        price:
-          type:
-          - integer
-          - "null"
-          format: int64
-          description: "The unit price, in minor units of the shop's currency; null\
-            \ if the list price applies and is not yet known."
-        productId:
-          type: string
-          format: uuid
-          description: The product ID.
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units (bottles or cases) in the sale.
-        reason:
-          type: string
-          description: Why the sale has not opened (`NOT_ENOUGH_STOCK`) or is paused
-            (`OPERATOR` or `DRIFT`).
-        remaining:
-          type: integer
-          format: int64
-          description: "The units available to a new customer, excluding those reserved\
-            \ for later tiers."
-        safeguards:
-          $ref: "#/components/schemas/Safeguards"
-          description: The protection against bots and duplicate accounts.
-        startsAt:
-          type: string
-          format: date-time
-          description: When the sale is scheduled to start.
-        status:
-          type: string
-          description: The sale status.
-          enum:
-          - SCHEDULED
-          - OPEN
-          - SOLD_OUT
-          - PAUSED
-          - CLOSED
-        tiers:
-          type: array
-          description: "The access tiers, in opening order. Without tiers, the sale\
-            \ opens to all customers at once."
-          items:
-            $ref: "#/components/schemas/Tier"
-        unpaid:
-          type: integer
-          format: int64
-          description: The reserved units that are released unless paid for; present
-            only while the sale is open.
-        waiting:
-          type: integer
-          format: int64
-          description: The number of customers on the waitlist.
-        hasWaitlist:
-          type: boolean
-          description: Whether customers can join a waitlist once the release sells
-            out.
-        paymentMethods:
-          type: array
-          description: The accepted payment methods; defaults to all of the shop's
-            methods.
-          items:
-            $ref: "#/components/schemas/OfferedMethod"
-      required:
-      - endsAt
-      - id
-      - name
-      - now
-      - perCustomer
-      - price
-      - productId
-      - quantity
-      - remaining
-      - startsAt
-      - status
-      - waiting
-      - hasWaitlist
     ExampleRow:
       type: object
       description: A sample row of an import preview.
@@ -21114,10 +20760,6 @@ components:
       type: object
       description: The units taken from a release or allocation.
       properties:
-        saleId:
-          type: string
-          format: uuid
-          description: The sale ID.
         promised:
           type: boolean
           description: Whether the units were assigned to customers on an allocation
@@ -21126,10 +20768,14 @@ components:
           type: integer
           format: int32
           description: The number of units taken.
+        saleId:
+          type: string
+          format: uuid
+          description: The sale ID.
       required:
-      - saleId
       - promised
       - quantity
+      - saleId
     Fulfilment:
       type: object
       description: An order's pick-up or delivery details.
@@ -21227,9 +20873,6 @@ components:
       type: object
       description: A request to create an account without a password.
       properties:
-        marketing:
-          type: boolean
-          description: Whether the customer opted in to marketing emails.
         email:
           type: string
           format: email
@@ -21242,6 +20885,9 @@ components:
           - ko
           - en
           - fr
+        marketing:
+          type: boolean
+          description: Whether the customer opted in to marketing emails.
         name:
           type: string
           description: The customer's name.
@@ -21315,6 +20961,62 @@ components:
       - orderStatus
       - quantity
       - since
+    Holiday:
+      type: object
+      description: "A holiday, during which the shop accepts no new orders."
+      properties:
+        from:
+          type: string
+          format: date-time
+          description: When the holiday starts.
+        message:
+          $ref: "#/components/schemas/LocalizedText"
+          description: The notice shown to customers.
+        until:
+          type: string
+          format: date-time
+          description: When the shop reopens.
+      required:
+      - from
+      - message
+      - until
+    HolidayMessage:
+      type: object
+      description: "A holiday notice, by language."
+      properties:
+        en:
+          type: string
+          description: The English text.
+          maxLength: 300
+          minLength: 1
+          pattern: ^\s*\S
+        fr:
+          type: string
+          description: The French text.
+          maxLength: 300
+          minLength: 1
+          pattern: ^\s*\S
+        ko:
+          type: string
+          description: The Korean text.
+          maxLength: 300
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - en
+      - ko
+    HolidayView:
+      type: object
+      description: The shop's holiday status.
+      properties:
+        closed:
+          type: boolean
+          description: Whether the shop is currently closed.
+        holiday:
+          $ref: "#/components/schemas/Holiday"
+          description: "The current or next holiday, if any."
+      required:
+      - closed
     Identification:
       type: object
       description: A request to complete age verification.
@@ -22354,22 +22056,17 @@ components:
         terms:
           $ref: "#/components/schemas/LegalText"
           description: The terms of sale; absent if never published.
-    SuppressionLift:
-      type: object
-      description: A request to lift a suppression.
-      properties:
-        reason:
-          type: string
-          description: Why the suppression is lifted.
-          maxLength: 500
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - reason
     LimitsForm:
       type: object
       description: The limits on unpaid orders and backorders to save.
       properties:
+        backorderUnitsMax:
+          type: integer
+          format: int32
+          description: The maximum number of units of one product across a customer's
+            backorders.
+          maximum: 100000
+          minimum: 1
         bottlesMax:
           type: integer
           format: int32
@@ -22392,18 +22089,11 @@ components:
             \ orders."
           x-maximum: PT168H
           x-minimum: PT1M
-        backorderUnitsMax:
-          type: integer
-          format: int32
-          description: The maximum number of units of one product across a customer's
-            backorders.
-          maximum: 100000
-          minimum: 1
       required:
+      - backorderUnitsMax
       - bottlesMax
       - lapsedOrdersMax
       - pause
-      - backorderUnitsMax
     Line:
       type: object
       description: A line item in a new order.
@@ -22493,10 +22183,6 @@ components:
           type: string
           format: date-time
           description: When the discrepancy was detected.
-        orderId:
-          type: string
-          format: uuid
-          description: The order ID.
         kind:
           type: string
           description: "The discrepancy type. `UNKNOWN_HERE`: the shop has no record\
@@ -22510,13 +22196,14 @@ components:
           - MONEY_LEFT
           - AMOUNT_DIFFERS
           - CURRENCY_DIFFERS
+        orderId:
+          type: string
+          format: uuid
+          description: The order ID.
         providerAmount:
           type: integer
           format: int64
           description: "The amount recorded by the provider, in minor units."
-        reference:
-          type: string
-          description: The provider's payment ID.
         providerStatus:
           type: string
           description: The payment status at the provider.
@@ -22525,6 +22212,9 @@ components:
           - AUTHORIZED
           - CAPTURED
           - RETURNED
+        reference:
+          type: string
+          description: The provider's payment ID.
         status:
           type: string
           description: The payment status in the shop; absent if the shop has no payment
@@ -22541,8 +22231,8 @@ components:
       - acknowledged
       - amount
       - foundAt
-      - orderId
       - kind
+      - orderId
       - providerAmount
       - providerStatus
     ListedCustomer:
@@ -22597,14 +22287,14 @@ components:
           type: integer
           format: int32
           description: The units offered.
-        taken:
-          type: integer
-          format: int32
-          description: The units ordered from the share.
         requested:
           type: integer
           format: int32
           description: The additional units requested.
+        taken:
+          type: integer
+          format: int32
+          description: The units ordered from the share.
       required:
       - customerId
       - declined
@@ -22612,8 +22302,8 @@ components:
       - granted
       - orders
       - quantity
-      - taken
       - requested
+      - taken
     Localized:
       type: object
       description: "The translations of a product's country, region, grapes, food\
@@ -22975,116 +22665,6 @@ components:
           description: "The receipt, as a compact JWS."
       required:
       - receipt
-    EmailPreview:
-      type: object
-      description: A rendered email.
-      properties:
-        html:
-          type: string
-          description: The HTML body.
-        subject:
-          type: string
-          description: The subject line.
-        text:
-          type: string
-          description: The plain-text body.
-      required:
-      - html
-      - subject
-      - text
-    EmailSummary:
-      type: object
-      description: An email and its delivery status.
-      properties:
-        attempts:
-          type: integer
-          format: int32
-          description: The number of send attempts.
-        cause:
-          type: string
-          description: The identifier of the event that triggered the email.
-        createdAt:
-          type: string
-          format: date-time
-          description: The creation time.
-        id:
-          type: string
-          format: uuid
-          description: The email ID.
-        kind:
-          type: string
-          description: "The email type; not an enum, because later versions may add\
-            \ types."
-        language:
-          type: string
-          description: The email language; absent until the first attempt.
-        lastError:
-          type: string
-          description: "The most recent error, if any."
-        recipient:
-          type: string
-          description: The recipient's address; absent if unknown or if the account
-            was deleted.
-        sentAt:
-          type: string
-          format: date-time
-          description: When the email was sent.
-        status:
-          type: string
-          description: "The delivery status. `IN_DOUBT` means that the provider may\
-            \ or may not have sent the email, and `WITHDRAWN` that it was dropped,\
-            \ for example because it expired."
-          enum:
-          - WAITING_FOR_ADDRESS
-          - PENDING
-          - SENDING
-          - SENT
-          - FAILED
-          - IN_DOUBT
-          - WITHDRAWN
-          - SUPPRESSED
-          - RECIPIENT_LEFT
-        subject:
-          type: string
-          description: The subject line; absent until the first attempt.
-      required:
-      - attempts
-      - cause
-      - createdAt
-      - id
-      - kind
-      - status
-    EmailTest:
-      type: object
-      description: The email provider and the result of the last test email.
-      properties:
-        bounced:
-          type: boolean
-          description: "Whether a bounce or complaint was reported for the address,\
-            \ which can happen after the provider accepts the email."
-        last:
-          $ref: "#/components/schemas/EmailSummary"
-          description: The last test email; absent if none was requested.
-        provider:
-          type: string
-          description: The configured email provider.
-          enum:
-          - NONE
-          - SIMULATOR
-          - SES
-          - SMTP
-      required:
-      - bounced
-      - provider
-    EmailText:
-      type: object
-      description: The content of an email.
-      properties:
-        text:
-          type: string
-          description: "The plain-text body, without codes or link tokens."
-      required:
-      - text
     MarkdownText:
       type: object
       description: "Markdown, by language. HTML is displayed as text."
@@ -23110,6 +22690,40 @@ components:
       required:
       - en
       - ko
+    MarketingChoice:
+      type: object
+      description: An entry in a customer's marketing consent history.
+      properties:
+        agreed:
+          type: boolean
+          description: "True if consent was given, false if it was withdrawn."
+        decidedAt:
+          type: string
+          format: date-time
+          description: When the decision was made.
+        source:
+          type: string
+          description: Where the decision came from.
+          enum:
+          - SIGN_UP
+          - ACCOUNT
+          - LINK
+          - STAFF
+          - IMPORT
+          - AGE_CHECK
+      required:
+      - agreed
+      - decidedAt
+      - source
+    MarketingConsentChange:
+      type: object
+      description: A marketing consent update.
+      properties:
+        agreed:
+          type: boolean
+          description: "True to give consent, false to withdraw it."
+      required:
+      - agreed
     MatchingUsers:
       type: object
       description: The users that match a filter.
@@ -23222,8 +22836,8 @@ components:
           maxLength: 100
           minLength: 0
     Message:
-      description: "A Kafka message payload. `docs/reference/asyncapi.yaml` lists the message\
-        \ types by wire name, which is independent of the class name."
+      description: "A Kafka message payload. `docs/reference/asyncapi.yaml` lists\
+        \ the message types by class name, so renaming a class is a breaking change."
     MessageView:
       type: object
       description: A Kafka message that a saga would send.
@@ -23370,8 +22984,8 @@ components:
           description: The movement ID.
         kind:
           type: string
-          description: "The movement type. `POS` is a POS sale; `SHORT` is stock\
-            \ taken from paid orders for a POS sale, or returned to them if negative."
+          description: "The movement type. `POS` is a POS sale; `SHORT` is stock taken\
+            \ from paid orders for a POS sale, or returned to them if negative."
           enum:
           - INITIAL
           - RECEIVED
@@ -23505,6 +23119,18 @@ components:
       - line1
       - phone
       - recipient
+    NewAllocationRequest:
+      type: object
+      description: The quantity of an allocation request or grant.
+      properties:
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units to request or grant.
+          maximum: 999
+          minimum: 1
+      required:
+      - quantity
     NewAnnouncementTest:
       type: object
       description: A request to send a test email.
@@ -23553,36 +23179,6 @@ components:
       required:
       - name
       - roles
-    NewSaleCancellation:
-      type: object
-      description: A request to cancel a sale.
-      properties:
-        message:
-          type: string
-          description: The cancellation message sent to customers.
-          maxLength: 500
-          minLength: 1
-          pattern: "^(?:[\\P{Cc}\\r\\n]*)$"
-      required:
-      - message
-    NewHoliday:
-      type: object
-      description: A request to schedule a holiday.
-      properties:
-        from:
-          type: string
-          format: date-time
-          description: When the holiday starts; defaults to now.
-        message:
-          $ref: "#/components/schemas/HolidayMessage"
-          description: The notice shown to customers.
-        until:
-          type: string
-          format: date-time
-          description: "When the shop reopens, at most a year ahead."
-      required:
-      - message
-      - until
     NewDeadline:
       type: object
       description: A request to extend a payment or pick-up deadline.
@@ -23611,162 +23207,6 @@ components:
           format: int32
           description: The units of the sale's first wine; defaults to 1.
           minimum: 1
-    NewSale:
-      type: object
-      description: "A request to create a release, allocation or ballot."
-      properties:
-        arrivalsPerSecond:
-          type: integer
-          format: int32
-          description: "The entry queue's admission rate, in customers per second,\
-            \ or 0 for no limit; defaults to 2,000."
-          maximum: 1000000
-          minimum: 0
-        ballot:
-          $ref: "#/components/schemas/BallotForm"
-          description: The schedule and rules; ballots only.
-        endsAt:
-          type: string
-          format: date-time
-          description: When the sale ends.
-        items:
-          type: array
-          description: "The wines on offer; use instead of `productId`, `quantity`\
-            \ and `price`."
-          items:
-            $ref: "#/components/schemas/NewSaleItem"
-          maxItems: 12
-          minItems: 1
-          x-nullable: true
-        kind:
-          type: string
-          description: The sale type; defaults to a release.
-          enum:
-          - RELEASE
-          - ALLOCATION
-          - BALLOT
-        leftover:
-          $ref: "#/components/schemas/Leftover"
-          description: The destination of the allocation's unclaimed units.
-        message:
-          type: string
-          description: The message included in offers; allocations only.
-          maxLength: 2000
-          minLength: 0
-        minimumBottles:
-          type: integer
-          format: int32
-          description: "The minimum order size in bottles, if any."
-          maximum: 999
-          minimum: 0
-        name:
-          type: string
-          description: The sale name.
-          maxLength: 200
-          minLength: 1
-          pattern: "^(?:\\P{Cc}*)$"
-        paymentWindow:
-          type: string
-          format: duration
-          description: "The payment window for waitlist, ballot, allocation request\
-            \ and staff-placed orders, as an ISO 8601 duration; defaults to the shop's\
-            \ setting."
-        perCustomer:
-          type: integer
-          format: int32
-          description: "The purchase limit per customer, in units; defaults to 1."
-          maximum: 999
-          minimum: 1
-        price:
-          type: integer
-          format: int64
-          description: "The unit price, in minor units of the shop's currency; defaults\
-            \ to the list price."
-          maximum: 1000000000000
-          minimum: 1
-        productId:
-          type: string
-          format: uuid
-          description: "The product ID, for a single-wine sale."
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units (bottles or cases) in the sale.
-          maximum: 1000000
-          minimum: 1
-        safeguards:
-          $ref: "#/components/schemas/Safeguards"
-          description: The protection against bots and duplicate accounts.
-        startsAt:
-          type: string
-          format: date-time
-          description: When the sale is scheduled to start.
-        story:
-          $ref: "#/components/schemas/StoryForm"
-          description: The sale's promotional text and image.
-        tiers:
-          type: array
-          description: "The access tiers, in opening order. Without tiers, the sale\
-            \ opens to all customers at once."
-          items:
-            $ref: "#/components/schemas/Tier"
-          maxItems: 10
-          minItems: 0
-          x-nullable: true
-        hasWaitlist:
-          type: boolean
-          description: Whether customers can join a waitlist once the release sells
-            out; defaults to false.
-        paymentMethods:
-          type: array
-          description: The accepted payment methods; defaults to the shop's methods.
-          items:
-            $ref: "#/components/schemas/PaymentMethodForm"
-          x-nullable: true
-      required:
-      - endsAt
-      - name
-      - startsAt
-    NewSaleItem:
-      type: object
-      description: A wine to offer in a sale.
-      properties:
-        perCustomer:
-          type: integer
-          format: int32
-          description: "The purchase limit per customer, in units; defaults to the\
-            \ sale's limit."
-          maximum: 999
-          minimum: 1
-        price:
-          type: integer
-          format: int64
-          description: "The unit price, in minor units of the shop's currency; defaults\
-            \ to the list price."
-          maximum: 1000000000000
-          minimum: 1
-        productId:
-          type: string
-          format: uuid
-          description: The product ID.
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units (bottles or cases) in the sale.
-          maximum: 1000000
-          minimum: 1
-        tiers:
-          type: array
-          description: "The wine's limits, one element per sale tier; defaults to\
-            \ the limits of the sale's tiers."
-          items:
-            $ref: "#/components/schemas/ItemTier"
-          maxItems: 10
-          minItems: 0
-          x-nullable: true
-      required:
-      - productId
-      - quantity
     NewExclusion:
       type: object
       description: A request to exclude a ballot entry.
@@ -23822,6 +23262,24 @@ components:
       required:
       - email
       - quantity
+    NewHoliday:
+      type: object
+      description: A request to schedule a holiday.
+      properties:
+        from:
+          type: string
+          format: date-time
+          description: When the holiday starts; defaults to now.
+        message:
+          $ref: "#/components/schemas/HolidayMessage"
+          description: The notice shown to customers.
+        until:
+          type: string
+          format: date-time
+          description: "When the shop reopens, at most a year ahead."
+      required:
+      - message
+      - until
     NewMoneyEntry:
       type: object
       description: A request to record an offline payment or repayment.
@@ -23868,11 +23326,6 @@ components:
           description: "The minimum age that the customer confirmed, in years."
           maximum: 25
           minimum: 18
-        promoCode:
-          type: string
-          description: "The code of one of the customer's coupons, or a discount code."
-          maxLength: 64
-          minLength: 1
         fulfilment:
           $ref: "#/components/schemas/NewFulfilment"
           description: The pick-up or delivery choice.
@@ -23883,6 +23336,11 @@ components:
             $ref: "#/components/schemas/Line"
           maxItems: 20
           minItems: 1
+        promoCode:
+          type: string
+          description: "The code of one of the customer's coupons, or a discount code."
+          maxLength: 64
+          minLength: 1
         termsVersion:
           type: string
           description: The version of the terms of sale shown to the customer; defaults
@@ -24324,6 +23782,174 @@ components:
           minItems: 1
       required:
       - lines
+    NewSale:
+      type: object
+      description: "A request to create a release, allocation or ballot."
+      properties:
+        arrivalsPerSecond:
+          type: integer
+          format: int32
+          description: "The entry queue's admission rate, in customers per second,\
+            \ or 0 for no limit; defaults to 2,000."
+          maximum: 1000000
+          minimum: 0
+        ballot:
+          $ref: "#/components/schemas/BallotForm"
+          description: The schedule and rules; ballots only.
+        endsAt:
+          type: string
+          format: date-time
+          description: When the sale ends.
+        hasWaitlist:
+          type: boolean
+          description: Whether customers can join a waitlist once the release sells
+            out; defaults to false.
+        items:
+          type: array
+          description: "The wines on offer; use instead of `productId`, `quantity`\
+            \ and `price`."
+          items:
+            $ref: "#/components/schemas/NewSaleItem"
+          maxItems: 12
+          minItems: 1
+          x-nullable: true
+        kind:
+          type: string
+          description: The sale type; defaults to a release.
+          enum:
+          - RELEASE
+          - ALLOCATION
+          - BALLOT
+        leftover:
+          $ref: "#/components/schemas/Leftover"
+          description: The destination of the allocation's unclaimed units.
+        message:
+          type: string
+          description: The message included in offers; allocations only.
+          maxLength: 2000
+          minLength: 0
+        minimumBottles:
+          type: integer
+          format: int32
+          description: "The minimum order size in bottles, if any."
+          maximum: 999
+          minimum: 0
+        name:
+          type: string
+          description: The sale name.
+          maxLength: 200
+          minLength: 1
+          pattern: "^(?:\\P{Cc}*)$"
+        paymentMethods:
+          type: array
+          description: The accepted payment methods; defaults to the shop's methods.
+          items:
+            $ref: "#/components/schemas/PaymentMethodForm"
+          x-nullable: true
+        paymentWindow:
+          type: string
+          format: duration
+          description: "The payment window for waitlist, ballot, allocation request\
+            \ and staff-placed orders, as an ISO 8601 duration; defaults to the shop's\
+            \ setting."
+        perCustomer:
+          type: integer
+          format: int32
+          description: "The purchase limit per customer, in units; defaults to 1."
+          maximum: 999
+          minimum: 1
+        price:
+          type: integer
+          format: int64
+          description: "The unit price, in minor units of the shop's currency; defaults\
+            \ to the list price."
+          maximum: 1000000000000
+          minimum: 1
+        productId:
+          type: string
+          format: uuid
+          description: "The product ID, for a single-wine sale."
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units (bottles or cases) in the sale.
+          maximum: 1000000
+          minimum: 1
+        safeguards:
+          $ref: "#/components/schemas/Safeguards"
+          description: The protection against bots and duplicate accounts.
+        startsAt:
+          type: string
+          format: date-time
+          description: When the sale is scheduled to start.
+        story:
+          $ref: "#/components/schemas/StoryForm"
+          description: The sale's promotional text and image.
+        tiers:
+          type: array
+          description: "The access tiers, in opening order. Without tiers, the sale\
+            \ opens to all customers at once."
+          items:
+            $ref: "#/components/schemas/Tier"
+          maxItems: 10
+          minItems: 0
+          x-nullable: true
+      required:
+      - endsAt
+      - name
+      - startsAt
+    NewSaleCancellation:
+      type: object
+      description: A request to cancel a sale.
+      properties:
+        message:
+          type: string
+          description: The cancellation message sent to customers.
+          maxLength: 500
+          minLength: 1
+          pattern: "^(?:[\\P{Cc}\\r\\n]*)$"
+      required:
+      - message
+    NewSaleItem:
+      type: object
+      description: A wine to offer in a sale.
+      properties:
+        perCustomer:
+          type: integer
+          format: int32
+          description: "The purchase limit per customer, in units; defaults to the\
+            \ sale's limit."
+          maximum: 999
+          minimum: 1
+        price:
+          type: integer
+          format: int64
+          description: "The unit price, in minor units of the shop's currency; defaults\
+            \ to the list price."
+          maximum: 1000000000000
+          minimum: 1
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units (bottles or cases) in the sale.
+          maximum: 1000000
+          minimum: 1
+        tiers:
+          type: array
+          description: "The wine's limits, one element per sale tier; defaults to\
+            \ the limits of the sale's tiers."
+          items:
+            $ref: "#/components/schemas/ItemTier"
+          maxItems: 10
+          minItems: 0
+          x-nullable: true
+      required:
+      - productId
+      - quantity
     NewShare:
       type: object
       description: A row of a new allocation list. Validation errors identify the
@@ -24465,18 +24091,6 @@ components:
           minimum: 1
       required:
       - bottlesMax
-    NewAllocationRequest:
-      type: object
-      description: The quantity of an allocation request or grant.
-      properties:
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units to request or grant.
-          maximum: 999
-          minimum: 1
-      required:
-      - quantity
     NewWriteOff:
       type: object
       description: A request to write off a sale's stock.
@@ -24650,6 +24264,27 @@ components:
       - deliveryCost
       - deliveryVaries
       - pickup
+    OfferedMethod:
+      type: object
+      description: A payment method enabled for the shop or a sale.
+      properties:
+        groupIds:
+          type: array
+          description: The IDs of the customer groups that may use it; empty for all
+            customers.
+          items:
+            type: string
+            format: uuid
+        method:
+          type: string
+          description: The payment method.
+          enum:
+          - PROVIDER
+          - AT_PICKUP
+          - TRANSFER
+      required:
+      - groupIds
+      - method
     OfferedRepair:
       type: object
       description: A preview of a repair.
@@ -24712,27 +24347,55 @@ components:
       - declined
       - quantity
       - removed
-    OfferedMethod:
+    OfflinePaymentView:
       type: object
-      description: A payment method enabled for the shop or a sale.
+      description: "An order's offline payment: at pick-up or by bank transfer."
       properties:
-        groupIds:
+        entries:
           type: array
-          description: The IDs of the customer groups that may use it; empty for all
-            customers.
+          description: The recorded payments and repayments; staff only.
           items:
-            type: string
-            format: uuid
+            $ref: "#/components/schemas/MoneyEntry"
+        inDoubt:
+          type: boolean
+          description: "True while the audit flags the order, even after it has ended;\
+            \ staff only."
         method:
           type: string
-          description: The payment method.
+          description: The offline payment method.
           enum:
           - PROVIDER
           - AT_PICKUP
           - TRANSFER
+        missing:
+          type: integer
+          format: int64
+          description: "The outstanding balance, in minor units of the shop's currency."
+        received:
+          type: integer
+          format: int64
+          description: "The amount recorded, less repaid overpayments, in minor units\
+            \ of the shop's currency."
+        reinstatedAs:
+          type: string
+          format: uuid
+          description: The ID of the order that this expired order's payment moved
+            to.
+        reinstates:
+          type: string
+          format: uuid
+          description: The ID of the expired order whose late payment moved to this
+            order.
+        surplus:
+          type: integer
+          format: int64
+          description: "The overpayment that staff must repay, in minor units of the\
+            \ shop's currency."
       required:
-      - groupIds
       - method
+      - missing
+      - received
+      - surplus
     Open:
       type: object
       description: The open sagas in one state.
@@ -24805,6 +24468,48 @@ components:
       - addressChangeable
       - invoices
       - pending
+    OrderPaymentMethod:
+      type: object
+      description: An available payment method.
+      properties:
+        method:
+          type: string
+          description: "The payment method: online (`PROVIDER`), at pick-up, or by\
+            \ bank transfer."
+          enum:
+          - PROVIDER
+          - AT_PICKUP
+          - TRANSFER
+        within:
+          type: string
+          format: duration
+          description: "The method's payment window, as an ISO 8601 duration; absent\
+            \ if the order's deadline is unchanged."
+      required:
+      - method
+    OrderPaymentMethods:
+      type: object
+      description: An order's payment methods and bank transfer instructions.
+      properties:
+        account:
+          $ref: "#/components/schemas/BankAccount"
+          description: The shop's bank account; present if bank transfer is offered
+            or selected.
+        methods:
+          type: array
+          description: The available payment methods.
+          items:
+            $ref: "#/components/schemas/OrderPaymentMethod"
+        qrCode:
+          $ref: "#/components/schemas/PaymentQrCode"
+          description: The payment QR code; present while the order awaits a euro
+            transfer to an IBAN.
+        reference:
+          type: string
+          description: The payment reference to quote; present if bank transfer is
+            offered or selected.
+      required:
+      - methods
     OrderTrace:
       type: object
       description: An order's distributed trace.
@@ -24854,13 +24559,6 @@ components:
           format: date-time
           description: "When items were removed from the paid order, which must then\
             \ be repacked."
-        promoCode:
-          type: string
-          description: The order's promo code.
-        promoCodeLapsed:
-          type: boolean
-          description: True if the order has fallen below its coupon's minimum; otherwise
-            absent.
         customerId:
           type: string
           format: uuid
@@ -24869,18 +24567,10 @@ components:
           type: integer
           format: int64
           description: "The delivery cost, in minor units of the shop's currency."
-        offlinePayment:
-          $ref: "#/components/schemas/OfflinePaymentView"
-          description: The offline payment details; present once payment at pick-up
-            or by bank transfer is selected.
         discount:
           type: integer
           format: int64
           description: "The coupon discount, in minor units of the shop's currency."
-        saleId:
-          type: string
-          format: uuid
-          description: The sale ID; absent for catalogue orders.
         fulfilment:
           $ref: "#/components/schemas/Fulfilment"
           description: The pick-up or delivery choice.
@@ -24924,6 +24614,10 @@ components:
           format: int32
           description: The number of bottles that must remain if the customer cancels
             items; absent if there is no minimum.
+        offlinePayment:
+          $ref: "#/components/schemas/OfflinePaymentView"
+          description: The offline payment details; present once payment at pick-up
+            or by bank transfer is selected.
         packedAt:
           type: string
           format: date-time
@@ -24950,6 +24644,13 @@ components:
           type: integer
           format: int32
           description: "The position in the backorder queue, starting at 1."
+        promoCode:
+          type: string
+          description: The order's promo code.
+        promoCodeLapsed:
+          type: boolean
+          description: True if the order has fallen below its coupon's minimum; otherwise
+            absent.
         reason:
           type: string
           description: Why the order ended without being fulfilled.
@@ -24973,6 +24674,10 @@ components:
           type: string
           format: uuid
           description: "The original order's ID, if this is a free replacement."
+        saleId:
+          type: string
+          format: uuid
+          description: The sale ID; absent for catalogue orders.
         shipment:
           $ref: "#/components/schemas/ShipmentView"
           description: "The carrier and tracking details, once shipped."
@@ -25021,48 +24726,6 @@ components:
       - subtotal
       - total
       - updatedAt
-    OrderPaymentMethod:
-      type: object
-      description: An available payment method.
-      properties:
-        method:
-          type: string
-          description: "The payment method: online (`PROVIDER`), at pick-up, or by\
-            \ bank transfer."
-          enum:
-          - PROVIDER
-          - AT_PICKUP
-          - TRANSFER
-        within:
-          type: string
-          format: duration
-          description: "The method's payment window, as an ISO 8601 duration; absent\
-            \ if the order's deadline is unchanged."
-      required:
-      - method
-    OrderPaymentMethods:
-      type: object
-      description: An order's payment methods and bank transfer instructions.
-      properties:
-        account:
-          $ref: "#/components/schemas/BankAccount"
-          description: The shop's bank account; present if bank transfer is offered
-            or selected.
-        qrCode:
-          $ref: "#/components/schemas/PaymentQrCode"
-          description: The payment QR code; present while the order awaits a euro
-            transfer to an IBAN.
-        reference:
-          type: string
-          description: The payment reference to quote; present if bank transfer is
-            offered or selected.
-        methods:
-          type: array
-          description: The available payment methods.
-          items:
-            $ref: "#/components/schemas/OrderPaymentMethod"
-      required:
-      - methods
     OrderWebhook:
       type: object
       description: The request body of a webhook.
@@ -25105,10 +24768,6 @@ components:
           type: string
           format: date-time
           description: When the sale ends.
-        saleId:
-          type: string
-          format: uuid
-          description: The sale ID.
         given:
           type: integer
           format: int32
@@ -25149,6 +24808,14 @@ components:
           type: integer
           format: int32
           description: The units offered.
+        requested:
+          type: integer
+          format: int32
+          description: The additional units requested.
+        saleId:
+          type: string
+          format: uuid
+          description: The sale ID.
         status:
           type: string
           description: The allocation status. `GRANTING` means that ordering has ended
@@ -25164,14 +24831,9 @@ components:
           type: integer
           format: int32
           description: The units ordered from the share.
-        requested:
-          type: integer
-          format: int32
-          description: The additional units requested.
       required:
       - declined
       - endsAt
-      - saleId
       - given
       - granted
       - name
@@ -25179,9 +24841,28 @@ components:
       - price
       - productId
       - quantity
+      - requested
+      - saleId
       - status
       - taken
-      - requested
+    OwnAllocationRequest:
+      type: object
+      description: The current customer's allocation request.
+      properties:
+        granted:
+          type: integer
+          format: int32
+          description: "The number of units granted, if any."
+        orderId:
+          type: string
+          format: uuid
+          description: The ID of the most recent order placed for the request.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units requested; 0 if there is no request.
+      required:
+      - quantity
     OwnCoupon:
       type: object
       description: A coupon owned by the current customer.
@@ -25258,6 +24939,10 @@ components:
           type: integer
           format: int32
           description: The units offered.
+        requested:
+          type: integer
+          format: int32
+          description: The additional units requested.
         status:
           type: string
           description: The wine's status. `GRANTING` means that ordering has ended
@@ -25270,10 +24955,6 @@ components:
           type: integer
           format: int32
           description: The units ordered from the share.
-        requested:
-          type: integer
-          format: int32
-          description: The additional units requested.
       required:
       - declined
       - given
@@ -25282,9 +24963,9 @@ components:
       - price
       - productId
       - quantity
+      - requested
       - status
       - taken
-      - requested
     OwnTerm:
       type: object
       description: A custom vocabulary term. It overrides any built-in term with the
@@ -25327,24 +25008,6 @@ components:
       - kind
       - ko
       - others
-    OwnAllocationRequest:
-      type: object
-      description: The current customer's allocation request.
-      properties:
-        granted:
-          type: integer
-          format: int32
-          description: "The number of units granted, if any."
-        orderId:
-          type: string
-          format: uuid
-          description: The ID of the most recent order placed for the request.
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units requested; 0 if there is no request.
-      required:
-      - quantity
     Page:
       type: object
       description: Pagination details.
@@ -25374,6 +25037,21 @@ components:
       - size
       - totalElements
       - totalPages
+    PageOfAllocationRequestView:
+      type: object
+      description: One page of a paginated list.
+      properties:
+        content:
+          type: array
+          description: The items on this page.
+          items:
+            $ref: "#/components/schemas/AllocationRequestView"
+        page:
+          $ref: "#/components/schemas/Page"
+          description: The pagination details.
+      required:
+      - content
+      - page
     PageOfAllocationView:
       type: object
       description: One page of a paginated list.
@@ -25464,7 +25142,7 @@ components:
       required:
       - content
       - page
-    PageOfSaleView:
+    PageOfEmailSummary:
       type: object
       description: One page of a paginated list.
       properties:
@@ -25472,7 +25150,7 @@ components:
           type: array
           description: The items on this page.
           items:
-            $ref: "#/components/schemas/SaleView"
+            $ref: "#/components/schemas/EmailSummary"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.
@@ -25563,21 +25241,6 @@ components:
           description: The items on this page.
           items:
             $ref: "#/components/schemas/LoggedAction"
-        page:
-          $ref: "#/components/schemas/Page"
-          description: The pagination details.
-      required:
-      - content
-      - page
-    PageOfEmailSummary:
-      type: object
-      description: One page of a paginated list.
-      properties:
-        content:
-          type: array
-          description: The items on this page.
-          items:
-            $ref: "#/components/schemas/EmailSummary"
         page:
           $ref: "#/components/schemas/Page"
           description: The pagination details.
@@ -25794,6 +25457,21 @@ components:
       required:
       - content
       - page
+    PageOfSaleView:
+      type: object
+      description: One page of a paginated list.
+      properties:
+        content:
+          type: array
+          description: The items on this page.
+          items:
+            $ref: "#/components/schemas/SaleView"
+        page:
+          $ref: "#/components/schemas/Page"
+          description: The pagination details.
+      required:
+      - content
+      - page
     PageOfSecondPaymentView:
       type: object
       description: One page of a paginated list.
@@ -25884,21 +25562,6 @@ components:
       required:
       - content
       - page
-    PageOfAllocationRequestView:
-      type: object
-      description: One page of a paginated list.
-      properties:
-        content:
-          type: array
-          description: The items on this page.
-          items:
-            $ref: "#/components/schemas/AllocationRequestView"
-        page:
-          $ref: "#/components/schemas/Page"
-          description: The pagination details.
-      required:
-      - content
-      - page
     PageOfWithdrawal:
       type: object
       description: One page of a paginated list.
@@ -25972,10 +25635,6 @@ components:
           type: string
           format: date-time
           description: When the sale ends.
-        saleId:
-          type: string
-          format: uuid
-          description: The sale ID.
         granted:
           type: integer
           format: int32
@@ -26001,17 +25660,20 @@ components:
           type: integer
           format: int32
           description: "The total units in the sale, across all wines."
-        share:
-          $ref: "#/components/schemas/OfferedShare"
-          description: The customer's share; allocations only.
         requested:
           type: integer
           format: int32
           description: The units requested beyond the purchase limit or share.
+        saleId:
+          type: string
+          format: uuid
+          description: The sale ID.
+        share:
+          $ref: "#/components/schemas/OfferedShare"
+          description: The customer's share; allocations only.
       required:
       - attempts
       - endsAt
-      - saleId
       - granted
       - isOver
       - name
@@ -26019,6 +25681,7 @@ components:
       - orders
       - quantity
       - requested
+      - saleId
     Passkey:
       type: object
       description: A registered passkey.
@@ -26215,6 +25878,140 @@ components:
       - customerId
       - id
       - outcome
+    PaymentMethodChoice:
+      type: object
+      description: A request to pay an order at pick-up or by bank transfer.
+      properties:
+        confirmedAge:
+          type: integer
+          format: int32
+          description: "The minimum age that the customer confirmed, in years."
+          maximum: 25
+          minimum: 18
+        fulfilment:
+          $ref: "#/components/schemas/NewFulfilment"
+          description: A pick-up or delivery choice to save in the same request.
+        method:
+          type: string
+          description: "The offline payment method: `AT_PICKUP` or `TRANSFER`."
+          enum:
+          - PROVIDER
+          - AT_PICKUP
+          - TRANSFER
+        shownTotal:
+          type: integer
+          format: int64
+          description: "The total that the customer agreed to, in minor units of the\
+            \ shop's currency."
+        termsVersion:
+          type: string
+          description: "The version of the terms of sale shown to the customer, for\
+            \ an order created without a checkout."
+          maxLength: 40
+          minLength: 1
+      required:
+      - method
+    PaymentMethodForm:
+      type: object
+      description: A payment method to offer in the shop or in a sale.
+      properties:
+        groupIds:
+          type: array
+          description: The IDs of the customer groups that can use the method; absent
+            or empty for all customers.
+          items:
+            type: string
+            format: uuid
+          maxItems: 50
+          minItems: 0
+          x-nullable: true
+        method:
+          type: string
+          description: "The payment method: online (`PROVIDER`), at pick-up, or by\
+            \ bank transfer."
+          enum:
+          - PROVIDER
+          - AT_PICKUP
+          - TRANSFER
+      required:
+      - method
+    PaymentMethodSales:
+      type: object
+      description: The sales for one payment method.
+      properties:
+        figures:
+          $ref: "#/components/schemas/SalesFigures"
+          description: The sales totals.
+        method:
+          type: string
+          description: "The payment method: online (`PROVIDER`), at pick-up, or by\
+            \ bank transfer."
+          enum:
+          - PROVIDER
+          - AT_PICKUP
+          - TRANSFER
+      required:
+      - figures
+      - method
+    PaymentMethods:
+      type: object
+      description: The payment method settings.
+      properties:
+        account:
+          $ref: "#/components/schemas/BankAccount"
+          description: "The bank account for transfers; retained when transfers are\
+            \ disabled, because earlier orders may still await payment."
+        atPickupWithin:
+          type: string
+          format: duration
+          description: "How long stock is reserved for payment at pick-up, as an ISO\
+            \ 8601 duration."
+        offered:
+          type: array
+          description: The enabled payment methods.
+          items:
+            $ref: "#/components/schemas/OfferedMethod"
+        transferWithin:
+          type: string
+          format: duration
+          description: "How long stock is reserved for a bank transfer, as an ISO\
+            \ 8601 duration."
+      required:
+      - atPickupWithin
+      - offered
+      - transferWithin
+    PaymentMethodsForm:
+      type: object
+      description: The payment method settings to save.
+      properties:
+        account:
+          $ref: "#/components/schemas/BankAccountForm"
+          description: The bank account for transfers; omit to keep the current one.
+        atPickupWithin:
+          type: string
+          format: duration
+          description: "How long stock is reserved for payment at pick-up, as an ISO\
+            \ 8601 duration."
+          x-maximum: PT336H
+          x-minimum: PT1M
+        offered:
+          type: array
+          description: The payment methods to offer.
+          items:
+            $ref: "#/components/schemas/PaymentMethodForm"
+          maxItems: 2147483647
+          minItems: 1
+        transferWithin:
+          type: string
+          format: duration
+          description: "How long stock is reserved for a bank transfer, as an ISO\
+            \ 8601 duration."
+          x-maximum: PT336H
+          x-minimum: PT1M
+      required:
+      - atPickupWithin
+      - offered
+      - transferWithin
     PaymentQrCode:
       type: object
       description: An EPC QR code for a bank transfer.
@@ -26384,6 +26181,31 @@ components:
       - offered
       - removedStores
       - stores
+    PickupPayment:
+      type: object
+      description: A payment taken at pick-up.
+      properties:
+        amount:
+          type: integer
+          format: int64
+          description: "The exact outstanding balance, in minor units of the shop's\
+            \ currency."
+          exclusiveMinimum: 0
+        id:
+          type: string
+          format: uuid
+          description: "A client-generated entry ID, which makes the request idempotent."
+        means:
+          type: string
+          description: How the money was paid.
+          enum:
+          - CASH
+          - CARD
+          - TRANSFER
+      required:
+      - amount
+      - id
+      - means
     PickupStore:
       type: object
       description: A pick-up location.
@@ -26525,6 +26347,41 @@ components:
       required:
       - series
       - totals
+    PosSaleSources:
+      type: object
+      description: The sources of the units sold at the point of sale (POS).
+      properties:
+        free:
+          type: integer
+          format: int32
+          description: The number of units taken from unreserved stock.
+        paidOrders:
+          type: array
+          description: "The units taken from paid orders, which remain short until\
+            \ staff resolve them."
+          items:
+            $ref: "#/components/schemas/FromOrder"
+        sales:
+          type: array
+          description: The units taken from releases and allocations.
+          items:
+            $ref: "#/components/schemas/FromSale"
+        unknown:
+          type: integer
+          format: int32
+          description: "The number of units missing from the inventory records, which\
+            \ are recorded as found."
+        unpaidOrders:
+          type: array
+          description: "The units taken from unpaid orders, which are cancelled."
+          items:
+            $ref: "#/components/schemas/FromOrder"
+      required:
+      - free
+      - paidOrders
+      - sales
+      - unknown
+      - unpaidOrders
     PostalCodeRange:
       type: object
       description: An inclusive range of postal code prefixes.
@@ -26835,7 +26692,7 @@ components:
           description: "The alcohol by volume, in percent."
         advertised:
           type: boolean
-          description: Whether the product is being advertised; false while marketing
+          description: Whether the product is being advertised; false while advertising
             is suspended.
         allergens:
           type:
@@ -27415,10 +27272,6 @@ components:
         adult:
           type: boolean
           description: Whether the user has passed age verification.
-        marketingConsentAt:
-          type: string
-          format: date-time
-          description: When the user consented to marketing; absent without consent.
         createdAt:
           type: string
           format: date-time
@@ -27456,6 +27309,10 @@ components:
         localeIsDefault:
           type: boolean
           description: True if the user has never chosen a language; otherwise absent.
+        marketingConsentAt:
+          type: string
+          format: date-time
+          description: When the user consented to marketing; absent without consent.
         name:
           type: string
           description: The user's name.
@@ -27555,9 +27412,6 @@ components:
       type: object
       description: A request to create an account from a provider login.
       properties:
-        marketing:
-          type: boolean
-          description: Whether the user opted in to marketing emails.
         email:
           type: string
           format: email
@@ -27570,6 +27424,9 @@ components:
           - ko
           - en
           - fr
+        marketing:
+          type: boolean
+          description: Whether the user opted in to marketing emails.
         name:
           type: string
           description: The user's name.
@@ -28168,17 +28025,17 @@ components:
         allocation:
           type: boolean
           description: "True for an allocation, false for a release or ballot."
+        name:
+          type: string
+          description: The sale name.
         saleId:
           type: string
           format: uuid
           description: The sale ID.
-        name:
-          type: string
-          description: The sale name.
       required:
       - allocation
-      - saleId
       - name
+      - saleId
     RequestedLine:
       type: object
       description: "A line item to cancel, refund or replace."
@@ -28320,40 +28177,6 @@ components:
       - id
       - quantity
       - status
-    DataLoss:
-      type: object
-      description: A loss of committed transactions after a database failover or restore.
-        Both times use the database's clock.
-      properties:
-        id:
-          type: string
-          format: uuid
-          description: The data loss ID.
-        lostAfter:
-          type: string
-          format: date-time
-          description: The time before which all committed transactions are intact.
-        noticedAt:
-          type: string
-          format: date-time
-          description: When the service detected the loss; all lost transactions are
-            older.
-      required:
-      - id
-      - lostAfter
-      - noticedAt
-    DataLossResolution:
-      type: object
-      description: A request to mark a data loss as resolved.
-      properties:
-        reason:
-          type: string
-          description: Why the data loss is considered resolved.
-          maxLength: 500
-          minLength: 1
-          pattern: ^\s*\S
-      required:
-      - reason
     RoleChange:
       type: object
       description: An entry in the audit log of role changes.
@@ -28386,10 +28209,6 @@ components:
           type: string
           format: uuid
           description: The entry ID.
-        userId:
-          type: string
-          format: uuid
-          description: The ID of the affected user.
         to:
           type: string
           description: The new role.
@@ -28399,13 +28218,17 @@ components:
           - SUPPORT
           - ACCOUNTING
           - ADMIN
+        userId:
+          type: string
+          format: uuid
+          description: The ID of the affected user.
       required:
       - at
       - changedBy
       - from
       - id
-      - userId
       - to
+      - userId
     Round:
       type: object
       description: A round of the drand randomness beacon.
@@ -28491,6 +28314,35 @@ components:
       required:
       - productId
       - quantity
+    SagaShortage:
+      type: object
+      description: An order line that could not be reserved.
+      properties:
+        available:
+          type: integer
+          format: int32
+          description: The number of units available at the time.
+        name:
+          type: string
+          description: The product title in English.
+        nameFr:
+          type: string
+          description: The product title in French.
+        nameKo:
+          type: string
+          description: The product title in Korean.
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        requested:
+          type: integer
+          format: int32
+          description: The number of units ordered.
+      required:
+      - available
+      - productId
+      - requested
     SagaSummary:
       type: object
       description: The counts of open and recently ended sagas.
@@ -28518,16 +28370,6 @@ components:
       type: object
       description: An order's saga.
       properties:
-        promoCodeProblem:
-          type: string
-          description: "Why the coupon was rejected, if it was."
-          enum:
-          - UNKNOWN
-          - NOT_YOURS
-          - USED
-          - EXPIRED
-          - NOT_YET_VALID
-          - BELOW_MINIMUM
         createdAt:
           type: string
           format: date-time
@@ -28564,6 +28406,16 @@ components:
         pendingCommand:
           $ref: "#/components/schemas/Pending"
           description: "The command awaiting a reply, if any."
+        promoCodeProblem:
+          type: string
+          description: "Why the coupon was rejected, if it was."
+          enum:
+          - UNKNOWN
+          - NOT_YOURS
+          - USED
+          - EXPIRED
+          - NOT_YET_VALID
+          - BELOW_MINIMUM
         reason:
           type: string
           description: "The cancellation reason, if any."
@@ -28626,6 +28478,48 @@ components:
       - state
       - updatedAt
       - version
+    SaleCancellationView:
+      type: object
+      description: The progress of a sale cancellation.
+      properties:
+        cancelled:
+          type: integer
+          format: int32
+          description: "The number of orders cancelled, or from which the wine was\
+            \ removed."
+        finished:
+          type: boolean
+          description: Whether the cancellation is complete.
+        message:
+          type: string
+          description: The cancellation message sent to customers.
+        open:
+          type: integer
+          format: int32
+          description: The number of orders still to cancel.
+        requestedAt:
+          type: string
+          format: date-time
+          description: When the cancellation was requested.
+        sent:
+          type: array
+          description: "The IDs of orders that were already shipped or collected,\
+            \ and are not cancelled."
+          items:
+            type: string
+            format: uuid
+        told:
+          type: integer
+          format: int32
+          description: The number of customers notified.
+      required:
+      - cancelled
+      - finished
+      - message
+      - open
+      - requestedAt
+      - sent
+      - told
     SaleEarnings:
       type: object
       description: "The revenue of one release, ballot or allocation."
@@ -28639,6 +28533,176 @@ components:
       required:
       - figures
       - sale
+    SaleItem:
+      type: object
+      description: One wine in a sale.
+      properties:
+        cancellationMessage:
+          type: string
+          description: The merchant's cancellation message; present only after cancellation.
+        missing:
+          type: integer
+          format: int32
+          description: The additional units needed before the sale can open.
+        perCustomer:
+          type: integer
+          format: int32
+          description: "The purchase limit per customer, in units."
+        price:
+          type: integer
+          format: int64
+          description: "The unit price, in minor units of the shop's currency, once\
+            \ known."
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units (bottles or cases) in the sale.
+        remaining:
+          type: integer
+          format: int64
+          description: "The units available to a new customer, excluding those reserved\
+            \ for later tiers."
+        status:
+          type: string
+          description: The sale status of this wine.
+          enum:
+          - SCHEDULED
+          - OPEN
+          - SOLD_OUT
+          - PAUSED
+          - CLOSED
+        tiers:
+          type: array
+          description: "The access tiers, in opening order. Without tiers, the sale\
+            \ opens to all customers at once."
+          items:
+            $ref: "#/components/schemas/Tier"
+        unpaid:
+          type: integer
+          format: int64
+          description: The reserved units that are released unless paid for; present
+            only while the sale is open.
+        waiting:
+          type: integer
+          format: int64
+          description: The number of customers on the waitlist.
+      required:
+      - perCustomer
+      - productId
+      - quantity
+      - remaining
+      - status
+      - waiting
+    SalePatch:
+      type: object
+      description: A partial update of a sale. Omitted fields are unchanged.
+      properties:
+        arrivalsPerSecond:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: "The entry queue's admission rate, in customers per second,\
+            \ or 0 for no limit; null resets it to the default."
+        ballot:
+          $ref: "#/components/schemas/BallotForm"
+          description: "The ballot's schedule and rules, replaced as a whole."
+        endsAt:
+          type: string
+          format: date-time
+          description: When the sale ends.
+        hasWaitlist:
+          type: boolean
+          description: Whether customers can join a waitlist once the release sells
+            out.
+        items:
+          type: array
+          description: "The wines on offer, replacing all existing items."
+          items:
+            $ref: "#/components/schemas/NewSaleItem"
+          maxItems: 12
+          minItems: 1
+          x-nullable: true
+        message:
+          type:
+          - string
+          - "null"
+          description: The message in an allocation's future offers; null removes
+            it.
+        minimumBottles:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: "The minimum order size, in bottles; null removes the minimum."
+        name:
+          type: string
+          description: The sale name.
+          maxLength: 200
+          minLength: 0
+          pattern: "^(?:\\P{Cc}*[^\\s\\p{Cc}]\\P{Cc}*)$"
+        paymentMethods:
+          type:
+          - array
+          - "null"
+          description: The accepted payment methods; null resets them to the shop's
+            methods.
+          items:
+            $ref: "#/components/schemas/PaymentMethodForm"
+          x-nullable: true
+        paymentWindow:
+          type:
+          - string
+          - "null"
+          format: duration
+          description: "The payment window for waitlist, ballot, allocation request\
+            \ and staff-placed orders, as an ISO 8601 duration; null resets it to\
+            \ the shop's default."
+        perCustomer:
+          type: integer
+          format: int32
+          description: "The purchase limit per customer, in units."
+          maximum: 999
+          minimum: 1
+        price:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: "The unit price, in minor units of the shop's currency; null\
+            \ resets it to the list price."
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units (bottles or cases) in the sale.
+          maximum: 1000000
+          minimum: 1
+        safeguards:
+          description: "The bot protection settings, replaced as a whole; null removes\
+            \ them."
+          oneOf:
+          - $ref: "#/components/schemas/Safeguards"
+          - type: "null"
+        startsAt:
+          type: string
+          format: date-time
+          description: When the sale is scheduled to start.
+        tiers:
+          type:
+          - array
+          - "null"
+          description: The access tiers; null opens the sale to all customers at once.
+          items:
+            $ref: "#/components/schemas/Tier"
+          x-nullable: true
     SaleProgress:
       type: object
       description: The current state of a release or allocation.
@@ -28689,6 +28753,166 @@ components:
       - release
       - saleId
       - stage
+    SaleStory:
+      type: object
+      description: The merchant's description of a sale.
+      properties:
+        picture:
+          type: string
+          description: "The file name of an uploaded image, served under `/api/shop/pictures/`."
+        text:
+          $ref: "#/components/schemas/LocalizedText"
+          description: "The description as plain text, with line breaks preserved."
+    SaleView:
+      type: object
+      description: A sale. Top-level wine fields describe the first item.
+      properties:
+        arrivalsPerSecond:
+          type: integer
+          format: int32
+          description: "The entry queue's admission rate, in customers per second,\
+            \ or 0 for no limit; defaults to 2,000."
+        available:
+          type: integer
+          format: int32
+          description: The units in stock for the sale; present only if stock is insufficient.
+        ballot:
+          $ref: "#/components/schemas/BallotView"
+          description: The rules and progress; ballots only.
+        cancellationMessage:
+          type: string
+          description: The merchant's cancellation message; present only after cancellation.
+        endsAt:
+          type: string
+          format: date-time
+          description: When the sale ends.
+        hasWaitlist:
+          type: boolean
+          description: Whether customers can join a waitlist once the release sells
+            out.
+        id:
+          type: string
+          format: uuid
+          description: The sale ID.
+        items:
+          type: array
+          description: The wines on offer.
+          items:
+            $ref: "#/components/schemas/SaleItem"
+        kind:
+          type: string
+          description: The sale type; absent for a release.
+          enum:
+          - RELEASE
+          - ALLOCATION
+          - BALLOT
+        lotteryHash:
+          type: string
+          description: The hash of the secret that orders lottery entries before an
+            opening.
+        minimumBottles:
+          type: integer
+          format: int32
+          description: "The minimum order size across the sale's wines, in bottles;\
+            \ 0 for no minimum."
+        missing:
+          type: integer
+          format: int32
+          description: The additional units needed before the sale can open.
+        name:
+          type: string
+          description: The sale name.
+        now:
+          type: string
+          format: date-time
+          description: "The server time, for countdowns that must not depend on the\
+            \ client's clock."
+        paymentMethods:
+          type: array
+          description: The accepted payment methods; defaults to all of the shop's
+            methods.
+          items:
+            $ref: "#/components/schemas/OfferedMethod"
+        paymentWindow:
+          type: string
+          format: duration
+          description: "The payment window for waitlist, ballot, allocation request\
+            \ and staff-placed orders, as an ISO 8601 duration; absent for the shop's\
+            \ default, which a release or ballot adopts when it opens."
+        perCustomer:
+          type: integer
+          format: int32
+          description: "The purchase limit per customer, counting paid and unpaid\
+            \ units."
+        price:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: "The unit price, in minor units of the shop's currency; null\
+            \ if the list price applies and is not yet known."
+        productId:
+          type: string
+          format: uuid
+          description: The product ID.
+        quantity:
+          type: integer
+          format: int32
+          description: The number of units (bottles or cases) in the sale.
+        reason:
+          type: string
+          description: Why the sale has not opened (`NOT_ENOUGH_STOCK`) or is paused
+            (`OPERATOR` or `DRIFT`).
+        remaining:
+          type: integer
+          format: int64
+          description: "The units available to a new customer, excluding those reserved\
+            \ for later tiers."
+        safeguards:
+          $ref: "#/components/schemas/Safeguards"
+          description: The protection against bots and duplicate accounts.
+        startsAt:
+          type: string
+          format: date-time
+          description: When the sale is scheduled to start.
+        status:
+          type: string
+          description: The sale status.
+          enum:
+          - SCHEDULED
+          - OPEN
+          - SOLD_OUT
+          - PAUSED
+          - CLOSED
+        tiers:
+          type: array
+          description: "The access tiers, in opening order. Without tiers, the sale\
+            \ opens to all customers at once."
+          items:
+            $ref: "#/components/schemas/Tier"
+        unpaid:
+          type: integer
+          format: int64
+          description: The reserved units that are released unless paid for; present
+            only while the sale is open.
+        waiting:
+          type: integer
+          format: int64
+          description: The number of customers on the waitlist.
+      required:
+      - endsAt
+      - hasWaitlist
+      - id
+      - name
+      - now
+      - perCustomer
+      - price
+      - productId
+      - quantity
+      - remaining
+      - startsAt
+      - status
+      - waiting
     SaleWebhook:
       type: object
       description: The request body of a webhook.
@@ -28812,6 +29036,11 @@ components:
           format: date
           description: The first day of the period; absent if a sale without transactions
             was requested without a period.
+        methods:
+          type: array
+          description: "The sales by payment method, for methods with transactions."
+          items:
+            $ref: "#/components/schemas/PaymentMethodSales"
         other:
           $ref: "#/components/schemas/SalesFigures"
           description: "The amounts that match no line item, such as a late charge\
@@ -28834,11 +29063,6 @@ components:
           type: string
           format: date
           description: The last day of the period; absent whenever `from` is.
-        methods:
-          type: array
-          description: "The sales by payment method, for methods with transactions."
-          items:
-            $ref: "#/components/schemas/PaymentMethodSales"
         wines:
           type: array
           description: The sales by wine.
@@ -28849,11 +29073,11 @@ components:
       - customers
       - days
       - delivery
+      - methods
       - other
       - outsideSales
       - sales
       - total
-      - methods
       - wines
     Score:
       type: object
@@ -29073,22 +29297,22 @@ components:
           type: integer
           format: int32
           description: The units offered.
-        taken:
-          type: integer
-          format: int32
-          description: The units ordered from the share.
         requested:
           type: integer
           format: int32
           description: The additional units requested.
+        taken:
+          type: integer
+          format: int32
+          description: The units ordered from the share.
       required:
       - declined
       - given
       - granted
       - orders
       - quantity
-      - taken
       - requested
+      - taken
     ShipmentView:
       type: object
       description: An order's shipment.
@@ -29201,6 +29425,9 @@ components:
         opening:
           $ref: "#/components/schemas/Opening"
           description: The launch status.
+        paymentMethods:
+          $ref: "#/components/schemas/PaymentMethods"
+          description: The payment method settings.
         pickup:
           $ref: "#/components/schemas/PickupOffer"
           description: The pick-up settings.
@@ -29221,9 +29448,6 @@ components:
           format: int64
           description: "The version, which increases with each saved change; 0 for\
             \ the initial settings."
-        paymentMethods:
-          $ref: "#/components/schemas/PaymentMethods"
-          description: The payment method settings.
       required:
       - age
       - content
@@ -29235,13 +29459,13 @@ components:
       - merchant
       - notices
       - opening
+      - paymentMethods
       - pickup
       - region
       - texts
       - timesToPay
       - vat
       - version
-      - paymentMethods
     ShopView:
       type: object
       description: "The shop's public business details, branding and selling terms."
@@ -29323,6 +29547,16 @@ components:
           description: "The content pages, in menu order."
           items:
             $ref: "#/components/schemas/ContentLink"
+        paymentMethods:
+          type: array
+          description: The enabled payment methods; fewer may apply to a given customer
+            or sale.
+          items:
+            type: string
+            enum:
+            - PROVIDER
+            - AT_PICKUP
+            - TRANSFER
         phone:
           type: string
           description: The contact phone number.
@@ -29347,16 +29581,6 @@ components:
         trial:
           type: boolean
           description: "Whether the shop is in trial mode, in which no order is shipped."
-        paymentMethods:
-          type: array
-          description: The enabled payment methods; fewer may apply to a given customer
-            or sale.
-          items:
-            type: string
-            enum:
-            - PROVIDER
-            - AT_PICKUP
-            - TRANSFER
         withdrawalDays:
           type: integer
           format: int32
@@ -29422,35 +29646,6 @@ components:
       required:
       - en
       - ko
-    SagaShortage:
-      type: object
-      description: An order line that could not be reserved.
-      properties:
-        available:
-          type: integer
-          format: int32
-          description: The number of units available at the time.
-        name:
-          type: string
-          description: The product title in English.
-        nameFr:
-          type: string
-          description: The product title in French.
-        nameKo:
-          type: string
-          description: The product title in Korean.
-        productId:
-          type: string
-          format: uuid
-          description: The product ID.
-        requested:
-          type: integer
-          format: int32
-          description: The number of units ordered.
-      required:
-      - available
-      - productId
-      - requested
     Side:
       type: object
       description: A pool item's counts in one data store.
@@ -29496,9 +29691,6 @@ components:
       type: object
       description: A request to create an account.
       properties:
-        marketing:
-          type: boolean
-          description: Whether the user opted in to marketing emails.
         email:
           type: string
           format: email
@@ -29511,6 +29703,9 @@ components:
           - ko
           - en
           - fr
+        marketing:
+          type: boolean
+          description: Whether the user opted in to marketing emails.
         name:
           type: string
           description: The user's name.
@@ -29631,16 +29826,16 @@ components:
           - SUPPORT
           - ACCOUNTING
           - ADMIN
-        twoFactor:
-          type: boolean
-          description: True in the staff list if two-factor authentication is enabled;
-            otherwise absent.
         status:
           type: string
           description: Whether the user is invited or active.
           enum:
           - INVITED
           - ACTIVE
+        twoFactor:
+          type: boolean
+          description: True in the staff list if two-factor authentication is enabled;
+            otherwise absent.
       required:
       - email
       - id
@@ -29811,10 +30006,6 @@ components:
       type: object
       description: A request to receive stock.
       properties:
-        saleId:
-          type: string
-          format: uuid
-          description: The ID of the sale to reserve the units for.
         quantity:
           type: integer
           format: int32
@@ -29827,6 +30018,10 @@ components:
           maxLength: 100
           minLength: 1
           pattern: ^\s*\S
+        saleId:
+          type: string
+          format: uuid
+          description: The ID of the sale to reserve the units for.
       required:
       - quantity
       - reference
@@ -30226,41 +30421,18 @@ components:
       - detail
       - id
       - since
-    PosSaleSources:
+    SuppressionLift:
       type: object
-      description: The sources of the units sold at the point of sale (POS).
+      description: A request to lift a suppression.
       properties:
-        free:
-          type: integer
-          format: int32
-          description: The number of units taken from unreserved stock.
-        paidOrders:
-          type: array
-          description: "The units taken from paid orders, which remain short until\
-            \ staff resolve them."
-          items:
-            $ref: "#/components/schemas/FromOrder"
-        sales:
-          type: array
-          description: The units taken from releases and allocations.
-          items:
-            $ref: "#/components/schemas/FromSale"
-        unknown:
-          type: integer
-          format: int32
-          description: "The number of units missing from the inventory records, which\
-            \ are recorded as found."
-        unpaidOrders:
-          type: array
-          description: "The units taken from unpaid orders, which are cancelled."
-          items:
-            $ref: "#/components/schemas/FromOrder"
+        reason:
+          type: string
+          description: Why the suppression is lifted.
+          maxLength: 500
+          minLength: 1
+          pattern: ^\s*\S
       required:
-      - free
-      - paidOrders
-      - sales
-      - unknown
-      - unpaidOrders
+      - reason
     Term:
       type: object
       description: "A vocabulary term, such as a region or grape variety, in the shop's\
@@ -31100,140 +31272,6 @@ components:
       required:
       - productId
       - quantity
-    PaymentMethodChoice:
-      type: object
-      description: A request to pay an order at pick-up or by bank transfer.
-      properties:
-        confirmedAge:
-          type: integer
-          format: int32
-          description: "The minimum age that the customer confirmed, in years."
-          maximum: 25
-          minimum: 18
-        fulfilment:
-          $ref: "#/components/schemas/NewFulfilment"
-          description: A pick-up or delivery choice to save in the same request.
-        shownTotal:
-          type: integer
-          format: int64
-          description: "The total that the customer agreed to, in minor units of the\
-            \ shop's currency."
-        termsVersion:
-          type: string
-          description: "The version of the terms of sale shown to the customer, for\
-            \ an order created without a checkout."
-          maxLength: 40
-          minLength: 1
-        method:
-          type: string
-          description: "The offline payment method: `AT_PICKUP` or `TRANSFER`."
-          enum:
-          - PROVIDER
-          - AT_PICKUP
-          - TRANSFER
-      required:
-      - method
-    PaymentMethodForm:
-      type: object
-      description: A payment method to offer in the shop or in a sale.
-      properties:
-        groupIds:
-          type: array
-          description: The IDs of the customer groups that can use the method; absent
-            or empty for all customers.
-          items:
-            type: string
-            format: uuid
-          maxItems: 50
-          minItems: 0
-          x-nullable: true
-        method:
-          type: string
-          description: "The payment method: online (`PROVIDER`), at pick-up, or by\
-            \ bank transfer."
-          enum:
-          - PROVIDER
-          - AT_PICKUP
-          - TRANSFER
-      required:
-      - method
-    PaymentMethodSales:
-      type: object
-      description: The sales for one payment method.
-      properties:
-        figures:
-          $ref: "#/components/schemas/SalesFigures"
-          description: The sales totals.
-        method:
-          type: string
-          description: "The payment method: online (`PROVIDER`), at pick-up, or by\
-            \ bank transfer."
-          enum:
-          - PROVIDER
-          - AT_PICKUP
-          - TRANSFER
-      required:
-      - figures
-      - method
-    PaymentMethods:
-      type: object
-      description: The payment method settings.
-      properties:
-        account:
-          $ref: "#/components/schemas/BankAccount"
-          description: "The bank account for transfers; retained when transfers are\
-            \ disabled, because earlier orders may still await payment."
-        atPickupWithin:
-          type: string
-          format: duration
-          description: "How long stock is reserved for payment at pick-up, as an ISO\
-            \ 8601 duration."
-        offered:
-          type: array
-          description: The enabled payment methods.
-          items:
-            $ref: "#/components/schemas/OfferedMethod"
-        transferWithin:
-          type: string
-          format: duration
-          description: "How long stock is reserved for a bank transfer, as an ISO\
-            \ 8601 duration."
-      required:
-      - atPickupWithin
-      - offered
-      - transferWithin
-    PaymentMethodsForm:
-      type: object
-      description: The payment method settings to save.
-      properties:
-        account:
-          $ref: "#/components/schemas/BankAccountForm"
-          description: The bank account for transfers; omit to keep the current one.
-        atPickupWithin:
-          type: string
-          format: duration
-          description: "How long stock is reserved for payment at pick-up, as an ISO\
-            \ 8601 duration."
-          x-maximum: PT336H
-          x-minimum: PT1M
-        offered:
-          type: array
-          description: The payment methods to offer.
-          items:
-            $ref: "#/components/schemas/PaymentMethodForm"
-          maxItems: 2147483647
-          minItems: 1
-        transferWithin:
-          type: string
-          format: duration
-          description: "How long stock is reserved for a bank transfer, as an ISO\
-            \ 8601 duration."
-          x-maximum: PT336H
-          x-minimum: PT1M
-      required:
-      - atPickupWithin
-      - offered
-      - transferWithin
     WebhookDelivery:
       type: object
       description: The delivery of one event to one webhook endpoint.
@@ -31546,44 +31584,6 @@ components:
       - place
       - productId
       - quantity
-    AllocationRequestView:
-      type: object
-      description: "An allocation request: a customer's request for additional units."
-      properties:
-        customerId:
-          type: string
-          format: uuid
-          description: The customer ID.
-        saleId:
-          type: string
-          format: uuid
-          description: The sale ID.
-        granted:
-          type: integer
-          format: int32
-          description: "The number of units granted, if any."
-        id:
-          type: string
-          format: uuid
-          description: The allocation request ID.
-        orderId:
-          type: string
-          format: uuid
-          description: "The ID of the order placed for the request, if any."
-        quantity:
-          type: integer
-          format: int32
-          description: The number of units requested.
-        requestedAt:
-          type: string
-          format: date-time
-          description: When the request was made.
-      required:
-      - customerId
-      - saleId
-      - id
-      - quantity
-      - requestedAt
     Withdrawal:
       type: object
       description: "A return. If only some units are received or refunded, they keep\

@@ -18,10 +18,6 @@ export interface paths {
     "/api/addresses/{id}": {
         delete: operations["addressForget"];
     };
-    "/api/marketing/unsubscribe": {
-        get: operations["marketingAskToEndMarketing"];
-        post: operations["marketingEndMarketing"];
-    };
     "/api/allocations": {
         get: operations["allocationList"];
     };
@@ -46,11 +42,11 @@ export interface paths {
         put: operations["announcementReplace"];
         delete: operations["announcementDelete"];
     };
-    "/api/announcements/{id}/estimate": {
-        get: operations["announcementEstimate"];
-    };
     "/api/announcements/{id}/email": {
         get: operations["announcementEmail"];
+    };
+    "/api/announcements/{id}/estimate": {
+        get: operations["announcementEstimate"];
     };
     "/api/announcements/{id}/preview": {
         get: operations["announcementPreview"];
@@ -137,11 +133,6 @@ export interface paths {
     "/api/checkout": {
         get: operations["orderPaymentMethodsCheckoutOptions"];
     };
-    "/api/holiday": {
-        get: operations["holidayFind"];
-        put: operations["holidaySet"];
-        delete: operations["holidayRemove"];
-    };
     "/api/coupon-campaigns": {
         get: operations["campaignList"];
         post: operations["campaignCreate"];
@@ -213,12 +204,12 @@ export interface paths {
     "/api/customers/{id}/contact": {
         get: operations["customerContact"];
     };
-    "/api/customers/{id}/participations": {
-        get: operations["customerParticipations"];
-    };
     "/api/customers/{id}/orders": {
         get: operations["customerOrderList"];
         post: operations["customerOrderPlace"];
+    };
+    "/api/customers/{id}/participations": {
+        get: operations["customerParticipations"];
     };
     "/api/customers/{id}/spending": {
         get: operations["customerDirectoryCustomerSpending"];
@@ -243,9 +234,6 @@ export interface paths {
     "/api/dead-letters/{id}/redrive": {
         post: operations["deadLettersRedrive"];
     };
-    "/api/offline-payments": {
-        get: operations["moneyEntryList"];
-    };
     "/api/discount-codes": {
         get: operations["discountCodeList"];
         post: operations["discountCodeCreate"];
@@ -256,122 +244,13 @@ export interface paths {
     "/api/discount-codes/{id}/close": {
         post: operations["discountCodeClose"];
     };
-    "/api/sales": {
-        get: operations["saleList"];
-        post: operations["saleCreate"];
-    };
-    "/api/sales/receipt-keys": {
-        get: operations["releaseReportReceiptKeys"];
-    };
-    "/api/sales/{id}": {
-        get: operations["saleOne"];
-        delete: operations["saleDelete"];
-        patch: operations["saleChange"];
-    };
-    "/api/sales/{id}/admissions": {
-        get: operations["releaseReportAdmissions"];
-    };
-    "/api/sales/{id}/allocations": {
-        get: operations["listDownload"];
-        put: operations["listReplace"];
-    };
-    "/api/sales/{id}/allocations/columns": {
-        post: operations["listColumns"];
-    };
-    "/api/sales/{id}/allocations/grants": {
-        post: operations["listGive"];
-    };
-    "/api/sales/{id}/allocations/log": {
-        get: operations["listLog"];
-    };
-    "/api/sales/{id}/allocations/preview": {
-        post: operations["listPreview"];
-    };
-    "/api/sales/{id}/allocations/suggestion": {
-        get: operations["listSuggest"];
-    };
-    "/api/sales/{id}/audit": {
-        get: operations["releaseReportAudit"];
-    };
-    "/api/sales/{id}/cancellation": {
-        get: operations["saleCancellationProgress"];
-        post: operations["saleCancellationCreate"];
-    };
-    "/api/sales/{id}/close": {
-        post: operations["saleClose"];
-    };
-    "/api/sales/{id}/entries": {
-        get: operations["releaseReportEntries"];
-        post: operations["entryEnter"];
-    };
-    "/api/sales/{id}/entries/me": {
-        get: operations["entryMine"];
-        delete: operations["entryLeave"];
-    };
-    "/api/sales/{id}/exclusions/{customerId}": {
-        put: operations["saleExclude"];
-        delete: operations["saleReadmit"];
-    };
-    "/api/sales/{id}/holders": {
-        get: operations["releaseReportHolders"];
-    };
-    "/api/sales/{id}/lots": {
-        get: operations["releaseReportLots"];
-    };
-    "/api/sales/{id}/lots/me": {
-        get: operations["releaseReportLotReceipt"];
-    };
-    "/api/sales/{id}/open": {
-        post: operations["saleOpen"];
-    };
-    "/api/sales/{id}/outcomes": {
-        get: operations["releaseReportOutcomes"];
-    };
-    "/api/sales/{id}/pause": {
-        post: operations["salePause"];
-    };
-    "/api/sales/{id}/related-entries": {
-        get: operations["relatedEntryList"];
-    };
-    "/api/sales/{id}/reminder": {
-        put: operations["releaseReminderRequest"];
-        delete: operations["releaseReminderCancel"];
-    };
-    "/api/sales/{id}/resume": {
-        post: operations["saleResume"];
-    };
-    "/api/sales/{id}/reviews": {
-        get: operations["reviewGroups"];
-    };
-    "/api/sales/{id}/statistics": {
-        get: operations["releaseReportStatistics"];
-    };
-    "/api/sales/{id}/story": {
-        get: operations["storyOfRelease"];
-        put: operations["storyReplace"];
-    };
-    "/api/sales/{id}/winners": {
-        get: operations["releaseReportWinners"];
-    };
-    "/api/sales/{id}/allocation-requests": {
-        get: operations["allocationRequestAll"];
-    };
-    "/api/sales/{id}/allocation-requests/me": {
-        get: operations["allocationRequestMine"];
-        put: operations["allocationRequestSave"];
-        delete: operations["allocationRequestWithdraw"];
-    };
-    "/api/sales/{id}/allocation-requests/{allocationRequestId}/grant": {
-        post: operations["allocationRequestGrant"];
-    };
-    "/api/sales/{id}/write-offs": {
-        post: operations["saleWriteOff"];
-    };
-    "/api/supplier/deliveries": {
-        post: operations["deliveryDeliver"];
-    };
     "/api/fulfilment": {
         get: operations["fulfilmentOffered"];
+    };
+    "/api/holiday": {
+        get: operations["holidayFind"];
+        put: operations["holidaySet"];
+        delete: operations["holidayRemove"];
     };
     "/api/invoices": {
         get: operations["invoiceList"];
@@ -398,6 +277,10 @@ export interface paths {
     "/api/login-providers": {
         get: operations["providerLoginProviders"];
     };
+    "/api/marketing/unsubscribe": {
+        get: operations["marketingAskToEndMarketing"];
+        post: operations["marketingEndMarketing"];
+    };
     "/api/notifications": {
         get: operations["notificationList"];
     };
@@ -420,15 +303,18 @@ export interface paths {
     "/api/notifications/{id}/text": {
         get: operations["notificationText"];
     };
+    "/api/offline-payments": {
+        get: operations["moneyEntryList"];
+    };
     "/api/opening": {
         get: operations["openingChecklist"];
-    };
-    "/api/opening/identification": {
-        get: operations["openingAskAgency"];
     };
     "/api/opening/email": {
         get: operations["openingLastEmail"];
         post: operations["openingSendEmail"];
+    };
+    "/api/opening/identification": {
+        get: operations["openingAskAgency"];
     };
     "/api/opening/payments": {
         get: operations["openingAskProvider"];
@@ -500,6 +386,12 @@ export interface paths {
     "/api/orders/{id}/payment-extensions": {
         post: operations["paymentExtensionExtend"];
     };
+    "/api/orders/{id}/payment-method": {
+        put: operations["offlinePaymentChoose"];
+    };
+    "/api/orders/{id}/payment-methods": {
+        get: operations["orderPaymentMethodsList"];
+    };
     "/api/orders/{id}/payment-sessions": {
         post: operations["paymentStart"];
     };
@@ -533,12 +425,6 @@ export interface paths {
     };
     "/api/orders/{id}/trace": {
         get: operations["orderDiagnosticsTrace"];
-    };
-    "/api/orders/{id}/payment-method": {
-        put: operations["offlinePaymentChoose"];
-    };
-    "/api/orders/{id}/payment-methods": {
-        get: operations["orderPaymentMethodsList"];
     };
     "/api/orders/{id}/withdrawals": {
         get: operations["withdrawalOfOrder"];
@@ -757,6 +643,117 @@ export interface paths {
     "/api/sagas/{orderId}/retry": {
         post: operations["sagaRetry"];
     };
+    "/api/sales": {
+        get: operations["saleList"];
+        post: operations["saleCreate"];
+    };
+    "/api/sales/receipt-keys": {
+        get: operations["releaseReportReceiptKeys"];
+    };
+    "/api/sales/{id}": {
+        get: operations["saleOne"];
+        delete: operations["saleDelete"];
+        patch: operations["saleChange"];
+    };
+    "/api/sales/{id}/admissions": {
+        get: operations["releaseReportAdmissions"];
+    };
+    "/api/sales/{id}/allocation-requests": {
+        get: operations["allocationRequestAll"];
+    };
+    "/api/sales/{id}/allocation-requests/me": {
+        get: operations["allocationRequestMine"];
+        put: operations["allocationRequestSave"];
+        delete: operations["allocationRequestWithdraw"];
+    };
+    "/api/sales/{id}/allocation-requests/{allocationRequestId}/grant": {
+        post: operations["allocationRequestGrant"];
+    };
+    "/api/sales/{id}/allocations": {
+        get: operations["listDownload"];
+        put: operations["listReplace"];
+    };
+    "/api/sales/{id}/allocations/columns": {
+        post: operations["listColumns"];
+    };
+    "/api/sales/{id}/allocations/grants": {
+        post: operations["listGive"];
+    };
+    "/api/sales/{id}/allocations/log": {
+        get: operations["listLog"];
+    };
+    "/api/sales/{id}/allocations/preview": {
+        post: operations["listPreview"];
+    };
+    "/api/sales/{id}/allocations/suggestion": {
+        get: operations["listSuggest"];
+    };
+    "/api/sales/{id}/audit": {
+        get: operations["releaseReportAudit"];
+    };
+    "/api/sales/{id}/cancellation": {
+        get: operations["saleCancellationProgress"];
+        post: operations["saleCancellationCreate"];
+    };
+    "/api/sales/{id}/close": {
+        post: operations["saleClose"];
+    };
+    "/api/sales/{id}/entries": {
+        get: operations["releaseReportEntries"];
+        post: operations["entryEnter"];
+    };
+    "/api/sales/{id}/entries/me": {
+        get: operations["entryMine"];
+        delete: operations["entryLeave"];
+    };
+    "/api/sales/{id}/exclusions/{customerId}": {
+        put: operations["saleExclude"];
+        delete: operations["saleReadmit"];
+    };
+    "/api/sales/{id}/holders": {
+        get: operations["releaseReportHolders"];
+    };
+    "/api/sales/{id}/lots": {
+        get: operations["releaseReportLots"];
+    };
+    "/api/sales/{id}/lots/me": {
+        get: operations["releaseReportLotReceipt"];
+    };
+    "/api/sales/{id}/open": {
+        post: operations["saleOpen"];
+    };
+    "/api/sales/{id}/outcomes": {
+        get: operations["releaseReportOutcomes"];
+    };
+    "/api/sales/{id}/pause": {
+        post: operations["salePause"];
+    };
+    "/api/sales/{id}/related-entries": {
+        get: operations["relatedEntryList"];
+    };
+    "/api/sales/{id}/reminder": {
+        put: operations["releaseReminderRequest"];
+        delete: operations["releaseReminderCancel"];
+    };
+    "/api/sales/{id}/resume": {
+        post: operations["saleResume"];
+    };
+    "/api/sales/{id}/reviews": {
+        get: operations["reviewGroups"];
+    };
+    "/api/sales/{id}/statistics": {
+        get: operations["releaseReportStatistics"];
+    };
+    "/api/sales/{id}/story": {
+        get: operations["storyOfRelease"];
+        put: operations["storyReplace"];
+    };
+    "/api/sales/{id}/winners": {
+        get: operations["releaseReportWinners"];
+    };
+    "/api/sales/{id}/write-offs": {
+        post: operations["saleWriteOff"];
+    };
     "/api/ses/notifications": {
         post: operations["sesNotificationReceive"];
     };
@@ -830,6 +827,9 @@ export interface paths {
     "/api/settings/opening": {
         put: operations["settingsSaveOpening"];
     };
+    "/api/settings/payment-methods": {
+        put: operations["settingsSavePaymentMethods"];
+    };
     "/api/settings/pickup": {
         put: operations["settingsSavePickup"];
     };
@@ -850,9 +850,6 @@ export interface paths {
     };
     "/api/settings/vat": {
         put: operations["settingsSaveVat"];
-    };
-    "/api/settings/payment-methods": {
-        put: operations["settingsSavePaymentMethods"];
     };
     "/api/shipments/imports": {
         post: operations["shipmentImportImportFile"];
@@ -894,6 +891,9 @@ export interface paths {
     "/api/stores": {
         get: operations["fulfilmentStores"];
     };
+    "/api/supplier/deliveries": {
+        post: operations["deliveryDeliver"];
+    };
     "/api/today": {
         get: operations["todayToday"];
     };
@@ -924,9 +924,6 @@ export interface paths {
         delete: operations["userLeave"];
         patch: operations["userUpdate"];
     };
-    "/api/users/me/marketing": {
-        put: operations["marketingDecideOnMarketing"];
-    };
     "/api/users/me/confirmations": {
         post: operations["userSendLinkAgain"];
     };
@@ -942,6 +939,9 @@ export interface paths {
     };
     "/api/users/me/logins/{id}": {
         delete: operations["userEndLogin"];
+    };
+    "/api/users/me/marketing": {
+        put: operations["marketingDecideOnMarketing"];
     };
     "/api/users/me/passkeys": {
         get: operations["passkeyList"];
@@ -977,9 +977,6 @@ export interface paths {
         get: operations["userOne"];
         delete: operations["customerRecordDeleteUnclaimed"];
     };
-    "/api/users/{id}/marketing-consent": {
-        delete: operations["customerRecordWithdrawConsent"];
-    };
     "/api/users/{id}/block": {
         put: operations["customerRecordBlock"];
         delete: operations["customerRecordUnblock"];
@@ -989,6 +986,9 @@ export interface paths {
     };
     "/api/users/{id}/erasure": {
         post: operations["customerRecordErase"];
+    };
+    "/api/users/{id}/marketing-consent": {
+        delete: operations["customerRecordWithdrawConsent"];
     };
     "/api/users/{id}/note": {
         put: operations["customerRecordChangeNote"];
@@ -1104,15 +1104,15 @@ export interface components {
             reason: string;
         };
         AccountClaim: {
-            marketing?: boolean;
             locale?: "ko" | "en" | "fr";
+            marketing?: boolean;
             name: string;
             password: string;
             token: string;
         };
         AccountToClaim: {
-            marketing: boolean;
             email: string;
+            marketing: boolean;
             name: string;
         };
         AccountToLink: {
@@ -1125,10 +1125,10 @@ export interface components {
             reason: string;
         };
         Action: {
-            kind: "REDRIVE" | "DISCARD";
             at: string;
             by: string;
             error?: string;
+            kind: "REDRIVE" | "DISCARD";
             reason?: string;
         };
         Address: {
@@ -1153,19 +1153,18 @@ export interface components {
             searchIn?: string;
             withoutPostalCode: string[];
         };
-        MarketingChoice: {
-            agreed: boolean;
-            decidedAt: string;
-            source: "SIGN_UP" | "ACCOUNT" | "LINK" | "STAFF" | "IMPORT" | "AGE_CHECK";
-        };
-        MarketingConsentChange: {
-            agreed: boolean;
-        };
         AgeForm: {
             adultCheck: "OFF" | "ORDER" | "ACCESS";
         };
         AgeRule: {
             adultCheck: "OFF" | "ORDER" | "ACCESS";
+        };
+        AgreedConditions: {
+            deliveryCost: number;
+            deliveryFreeFrom?: number;
+            export?: boolean;
+            vatPercent?: number;
+            withdrawalDays: number;
         };
         AllocationItem: {
             available?: number;
@@ -1177,6 +1176,15 @@ export interface components {
             status: "ALLOTTING" | "SHORT" | "SCHEDULED" | "OPEN" | "GRANTING" | "KEPT" | "RETURNING" | "CLOSED";
             totals?: components["schemas"]["AllocationTotals"];
         };
+        AllocationRequestView: {
+            customerId: string;
+            granted?: number;
+            id: string;
+            orderId?: string;
+            quantity: number;
+            requestedAt: string;
+            saleId: string;
+        };
         AllocationTotals: {
             customers: number;
             free: number;
@@ -1184,8 +1192,8 @@ export interface components {
             granted: number;
             listed: number;
             paid: number;
-            taken: number;
             requested: number;
+            taken: number;
         };
         AllocationView: {
             available?: number;
@@ -1196,19 +1204,19 @@ export interface components {
             message?: string;
             minimumBottles?: number;
             name: string;
+            paymentMethods?: components["schemas"]["OfferedMethod"][];
             price?: number;
             productId: string;
             quantity: number;
             startsAt: string;
             status: "ALLOTTING" | "SHORT" | "SCHEDULED" | "OPEN" | "GRANTING" | "KEPT" | "RETURNING" | "CLOSED";
             totals?: components["schemas"]["AllocationTotals"];
-            paymentMethods?: components["schemas"]["OfferedMethod"][];
         };
         AnnouncementDraft: {
-            saleId?: string;
             groupId?: string;
             message: components["schemas"]["AnnouncementMessage"];
             productIds?: string[];
+            saleId?: string;
             subject: components["schemas"]["AnnouncementSubject"];
         };
         AnnouncementEstimate: {
@@ -1233,12 +1241,12 @@ export interface components {
         };
         AnnouncementView: {
             changedBy: string;
-            saleId?: string;
             groupId?: string;
             id: string;
             message: components["schemas"]["AnnouncementMessage"];
             productIds?: string[];
             recipients: number;
+            saleId?: string;
             sendAt?: string;
             sent: number;
             status: "DRAFT" | "SCHEDULED" | "SENDING" | "SENT" | "STOPPED";
@@ -1364,15 +1372,6 @@ export interface components {
         };
         BoxChoice: {
             orderId: string;
-        };
-        SaleCancellationView: {
-            cancelled: number;
-            finished: boolean;
-            message: string;
-            open: number;
-            requestedAt: string;
-            sent: string[];
-            told: number;
         };
         Campaign: {
             closedAt?: string;
@@ -1503,8 +1502,8 @@ export interface components {
             withdrawalDaysMin: number;
         };
         CheckoutOptions: {
-            stores: components["schemas"]["Store"][];
             methods: components["schemas"]["OrderPaymentMethod"][];
+            stores: components["schemas"]["Store"][];
         };
         Choice: {
             en: string;
@@ -1541,20 +1540,6 @@ export interface components {
             reason: string;
             revoke?: boolean;
         };
-        Holiday: {
-            from: string;
-            message: components["schemas"]["LocalizedText"];
-            until: string;
-        };
-        HolidayMessage: {
-            en: string;
-            fr?: string;
-            ko: string;
-        };
-        HolidayView: {
-            closed: boolean;
-            holiday?: components["schemas"]["Holiday"];
-        };
         Code: {
             code: string;
         };
@@ -1569,13 +1554,6 @@ export interface components {
             created: number;
             duplicates: number;
             incomplete: number;
-        };
-        AgreedConditions: {
-            deliveryCost: number;
-            deliveryFreeFrom?: number;
-            export?: boolean;
-            vatPercent?: number;
-            withdrawalDays: number;
         };
         Confirmation: {
             token: string;
@@ -1614,11 +1592,6 @@ export interface components {
         Correction: {
             quantity: number;
             reason: string;
-        };
-        PickupPayment: {
-            amount: number;
-            id: string;
-            means: "CASH" | "CARD" | "TRANSFER";
         };
         CountryRules: {
             country: string;
@@ -1679,20 +1652,20 @@ export interface components {
             name: string;
         };
         CustomerLimits: {
+            backorderUnitsMax: number;
             bottlesMax: number;
             lapsedOrdersMax: number;
             pause: string;
-            backorderUnitsMax: number;
         };
         CustomerNote: {
             note: string;
         };
         CustomerRecord: {
-            marketing: components["schemas"]["MarketingChoice"][];
             block?: components["schemas"]["AccountBlock"];
             consentStatement?: components["schemas"]["ConsentStatement"];
             groups: string[];
             importedAt?: string;
+            marketing: components["schemas"]["MarketingChoice"][];
             note?: string;
         };
         CustomerRemark: {
@@ -1712,9 +1685,17 @@ export interface components {
             timestamp: string;
             type: "customer.deleted";
         };
+        DataLoss: {
+            id: string;
+            lostAfter: string;
+            noticedAt: string;
+        };
+        DataLossResolution: {
+            reason: string;
+        };
         DatabaseState: {
-            differingClocks: components["schemas"]["ClockOffset"][];
             dataLoss?: components["schemas"]["DataLoss"];
+            differingClocks: components["schemas"]["ClockOffset"][];
             service: string;
         };
         Databases: {
@@ -1793,16 +1774,6 @@ export interface components {
             postalCodes: string[];
             prices: components["schemas"]["DeliveryPrice"][];
             vat?: components["schemas"]["ZoneVat"];
-        };
-        OfflinePaymentView: {
-            entries?: components["schemas"]["MoneyEntry"][];
-            inDoubt?: boolean;
-            missing: number;
-            received: number;
-            reinstatedAs?: string;
-            reinstates?: string;
-            surplus: number;
-            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
         };
         DirectoryEntry: {
             consenting: boolean;
@@ -1905,6 +1876,10 @@ export interface components {
             basedOn: number;
             value: components["schemas"]["OpeningForm"];
         };
+        EditPaymentMethodsForm: {
+            basedOn: number;
+            value: components["schemas"]["PaymentMethodsForm"];
+        };
         EditPickupForm: {
             basedOn: number;
             value: components["schemas"]["PickupForm"];
@@ -1921,9 +1896,31 @@ export interface components {
             basedOn: number;
             value: components["schemas"]["VatForm"];
         };
-        EditPaymentMethodsForm: {
-            basedOn: number;
-            value: components["schemas"]["PaymentMethodsForm"];
+        EmailPreview: {
+            html: string;
+            subject: string;
+            text: string;
+        };
+        EmailSummary: {
+            attempts: number;
+            cause: string;
+            createdAt: string;
+            id: string;
+            kind: string;
+            language?: string;
+            lastError?: string;
+            recipient?: string;
+            sentAt?: string;
+            status: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_LEFT";
+            subject?: string;
+        };
+        EmailTest: {
+            bounced: boolean;
+            last?: components["schemas"]["EmailSummary"];
+            provider: "NONE" | "SIMULATOR" | "SES" | "SMTP";
+        };
+        EmailText: {
+            text: string;
         };
         EndLogin: {
             password?: string;
@@ -1956,72 +1953,6 @@ export interface components {
             receipt?: string;
             retryAfter?: number;
             ticket?: string;
-        };
-        SalePatch: {
-            arrivalsPerSecond?: number | null;
-            ballot?: components["schemas"]["BallotForm"];
-            endsAt?: string;
-            items?: components["schemas"]["NewSaleItem"][];
-            message?: string | null;
-            minimumBottles?: number | null;
-            name?: string;
-            paymentWindow?: string | null;
-            perCustomer?: number;
-            price?: number | null;
-            productId?: string;
-            quantity?: number;
-            safeguards?: components["schemas"]["Safeguards"] | null;
-            startsAt?: string;
-            tiers?: components["schemas"]["Tier"][] | null;
-            hasWaitlist?: boolean;
-            paymentMethods?: components["schemas"]["PaymentMethodForm"][] | null;
-        };
-        SaleItem: {
-            cancellationMessage?: string;
-            missing?: number;
-            perCustomer: number;
-            price?: number;
-            productId: string;
-            quantity: number;
-            remaining: number;
-            status: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "PAUSED" | "CLOSED";
-            tiers?: components["schemas"]["Tier"][];
-            unpaid?: number;
-            waiting: number;
-        };
-        SaleStory: {
-            picture?: string;
-            text?: components["schemas"]["LocalizedText"];
-        };
-        SaleView: {
-            arrivalsPerSecond?: number;
-            available?: number;
-            ballot?: components["schemas"]["BallotView"];
-            cancellationMessage?: string;
-            endsAt: string;
-            id: string;
-            items?: components["schemas"]["SaleItem"][];
-            kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
-            lotteryHash?: string;
-            minimumBottles?: number;
-            missing?: number;
-            name: string;
-            now: string;
-            paymentWindow?: string;
-            perCustomer: number;
-            price: number | null;
-            productId: string;
-            quantity: number;
-            reason?: string;
-            remaining: number;
-            safeguards?: components["schemas"]["Safeguards"];
-            startsAt: string;
-            status: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "PAUSED" | "CLOSED";
-            tiers?: components["schemas"]["Tier"][];
-            unpaid?: number;
-            waiting: number;
-            hasWaitlist: boolean;
-            paymentMethods?: components["schemas"]["OfferedMethod"][];
         };
         ExampleRow: {
             changes: components["schemas"]["ChangedCell"][];
@@ -2109,9 +2040,9 @@ export interface components {
             quantity: number;
         };
         FromSale: {
-            saleId: string;
             promised: boolean;
             quantity: number;
+            saleId: string;
         };
         Fulfilment: {
             address?: components["schemas"]["Address"];
@@ -2137,9 +2068,9 @@ export interface components {
             name: string;
         };
         GuestSignUp: {
-            marketing?: boolean;
             email: string;
             locale: "ko" | "en" | "fr";
+            marketing?: boolean;
             name: string;
             proof?: string;
         };
@@ -2156,6 +2087,20 @@ export interface components {
             paymentDueAt?: string;
             quantity: number;
             since: string;
+        };
+        Holiday: {
+            from: string;
+            message: components["schemas"]["LocalizedText"];
+            until: string;
+        };
+        HolidayMessage: {
+            en: string;
+            fr?: string;
+            ko: string;
+        };
+        HolidayView: {
+            closed: boolean;
+            holiday?: components["schemas"]["Holiday"];
         };
         Identification: {
             token: string;
@@ -2385,14 +2330,11 @@ export interface components {
             privacy?: components["schemas"]["LegalText"];
             terms?: components["schemas"]["LegalText"];
         };
-        SuppressionLift: {
-            reason: string;
-        };
         LimitsForm: {
+            backorderUnitsMax: number;
             bottlesMax: number;
             lapsedOrdersMax: number;
             pause: string;
-            backorderUnitsMax: number;
         };
         Line: {
             productId: string;
@@ -2415,11 +2357,11 @@ export interface components {
             acknowledged: boolean;
             amount: number;
             foundAt: string;
-            orderId: string;
             kind: "UNKNOWN_HERE" | "MONEY_MISSING" | "MONEY_RETURNED" | "MONEY_LEFT" | "AMOUNT_DIFFERS" | "CURRENCY_DIFFERS";
+            orderId: string;
             providerAmount: number;
-            reference?: string;
             providerStatus: "NONE" | "AUTHORIZED" | "CAPTURED" | "RETURNED";
+            reference?: string;
             status?: "AUTHORIZING" | "FAILED" | "AUTHORIZED" | "CAPTURING" | "CAPTURED" | "RETURNING" | "RETURNED";
         };
         ListedCustomer: {
@@ -2436,8 +2378,8 @@ export interface components {
             name?: string;
             orders: components["schemas"]["ShareOrder"][];
             quantity: number;
-            taken: number;
             requested: number;
+            taken: number;
         };
         Localized: {
             en: components["schemas"]["Names"];
@@ -2521,36 +2463,18 @@ export interface components {
         LotReceipt: {
             receipt: string;
         };
-        EmailPreview: {
-            html: string;
-            subject: string;
-            text: string;
-        };
-        EmailSummary: {
-            attempts: number;
-            cause: string;
-            createdAt: string;
-            id: string;
-            kind: string;
-            language?: string;
-            lastError?: string;
-            recipient?: string;
-            sentAt?: string;
-            status: "WAITING_FOR_ADDRESS" | "PENDING" | "SENDING" | "SENT" | "FAILED" | "IN_DOUBT" | "WITHDRAWN" | "SUPPRESSED" | "RECIPIENT_LEFT";
-            subject?: string;
-        };
-        EmailTest: {
-            bounced: boolean;
-            last?: components["schemas"]["EmailSummary"];
-            provider: "NONE" | "SIMULATOR" | "SES" | "SMTP";
-        };
-        EmailText: {
-            text: string;
-        };
         MarkdownText: {
             en: string;
             fr?: string;
             ko: string;
+        };
+        MarketingChoice: {
+            agreed: boolean;
+            decidedAt: string;
+            source: "SIGN_UP" | "ACCOUNT" | "LINK" | "STAFF" | "IMPORT" | "AGE_CHECK";
+        };
+        MarketingConsentChange: {
+            agreed: boolean;
         };
         MatchingUsers: {
             ids: string[];
@@ -2642,6 +2566,9 @@ export interface components {
             recipient: string;
             town?: string;
         };
+        NewAllocationRequest: {
+            quantity: number;
+        };
         NewAnnouncementTest: {
             address: string;
             language: "KO" | "EN";
@@ -2651,14 +2578,6 @@ export interface components {
             name: string;
             roles: ("CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN")[];
         };
-        NewSaleCancellation: {
-            message: string;
-        };
-        NewHoliday: {
-            from?: string;
-            message: components["schemas"]["HolidayMessage"];
-            until: string;
-        };
         NewDeadline: {
             until: string;
         };
@@ -2666,35 +2585,6 @@ export interface components {
             acceptsFewer?: boolean;
             items?: components["schemas"]["WantedItem"][];
             quantity?: number;
-        };
-        NewSale: {
-            arrivalsPerSecond?: number;
-            ballot?: components["schemas"]["BallotForm"];
-            endsAt: string;
-            items?: components["schemas"]["NewSaleItem"][];
-            kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
-            leftover?: components["schemas"]["Leftover"];
-            message?: string;
-            minimumBottles?: number;
-            name: string;
-            paymentWindow?: string;
-            perCustomer?: number;
-            price?: number;
-            productId?: string;
-            quantity?: number;
-            safeguards?: components["schemas"]["Safeguards"];
-            startsAt: string;
-            story?: components["schemas"]["StoryForm"];
-            tiers?: components["schemas"]["Tier"][];
-            hasWaitlist?: boolean;
-            paymentMethods?: components["schemas"]["PaymentMethodForm"][];
-        };
-        NewSaleItem: {
-            perCustomer?: number;
-            price?: number;
-            productId: string;
-            quantity: number;
-            tiers?: components["schemas"]["ItemTier"][];
         };
         NewExclusion: {
             reason: string;
@@ -2709,6 +2599,11 @@ export interface components {
             email: string;
             quantity: number;
         };
+        NewHoliday: {
+            from?: string;
+            message: components["schemas"]["HolidayMessage"];
+            until: string;
+        };
         NewMoneyEntry: {
             acceptDifference?: boolean;
             amount: number;
@@ -2718,9 +2613,9 @@ export interface components {
         };
         NewOrder: {
             confirmedAge?: number;
-            promoCode?: string;
             fulfilment?: components["schemas"]["NewFulfilment"];
             lines: components["schemas"]["Line"][];
+            promoCode?: string;
             termsVersion?: string;
             whenOutOfStock?: "CANCEL" | "BACKORDER";
         };
@@ -2801,6 +2696,38 @@ export interface components {
         NewReplacement: {
             lines: components["schemas"]["RequestedLine"][];
         };
+        NewSale: {
+            arrivalsPerSecond?: number;
+            ballot?: components["schemas"]["BallotForm"];
+            endsAt: string;
+            hasWaitlist?: boolean;
+            items?: components["schemas"]["NewSaleItem"][];
+            kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
+            leftover?: components["schemas"]["Leftover"];
+            message?: string;
+            minimumBottles?: number;
+            name: string;
+            paymentMethods?: components["schemas"]["PaymentMethodForm"][];
+            paymentWindow?: string;
+            perCustomer?: number;
+            price?: number;
+            productId?: string;
+            quantity?: number;
+            safeguards?: components["schemas"]["Safeguards"];
+            startsAt: string;
+            story?: components["schemas"]["StoryForm"];
+            tiers?: components["schemas"]["Tier"][];
+        };
+        NewSaleCancellation: {
+            message: string;
+        };
+        NewSaleItem: {
+            perCustomer?: number;
+            price?: number;
+            productId: string;
+            quantity: number;
+            tiers?: components["schemas"]["ItemTier"][];
+        };
         NewShare: {
             email: string;
             quantities?: number[];
@@ -2826,9 +2753,6 @@ export interface components {
         };
         NewUnpaidLimit: {
             bottlesMax: number;
-        };
-        NewAllocationRequest: {
-            quantity: number;
         };
         NewWriteOff: {
             quantity: number;
@@ -2869,6 +2793,10 @@ export interface components {
             deliveryVaries: boolean;
             pickup: boolean;
         };
+        OfferedMethod: {
+            groupIds: string[];
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+        };
         OfferedRepair: {
             name: string;
             service: string;
@@ -2885,9 +2813,15 @@ export interface components {
             quantity: number;
             removed: boolean;
         };
-        OfferedMethod: {
-            groupIds: string[];
+        OfflinePaymentView: {
+            entries?: components["schemas"]["MoneyEntry"][];
+            inDoubt?: boolean;
             method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            missing: number;
+            received: number;
+            reinstatedAs?: string;
+            reinstates?: string;
+            surplus: number;
         };
         Open: {
             sagas: number;
@@ -2906,6 +2840,16 @@ export interface components {
             invoices: components["schemas"]["InvoiceView"][];
             pending: boolean;
         };
+        OrderPaymentMethod: {
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            within?: string;
+        };
+        OrderPaymentMethods: {
+            account?: components["schemas"]["BankAccount"];
+            methods: components["schemas"]["OrderPaymentMethod"][];
+            qrCode?: components["schemas"]["PaymentQrCode"];
+            reference?: string;
+        };
         OrderTrace: {
             traceId?: string;
             url?: string;
@@ -2919,13 +2863,9 @@ export interface components {
             conditions?: components["schemas"]["AgreedConditions"];
             confirmedAge?: number;
             contentsChangedAt?: string;
-            promoCode?: string;
-            promoCodeLapsed?: boolean;
             customerId?: string;
             deliveryCost: number;
-            offlinePayment?: components["schemas"]["OfflinePaymentView"];
             discount: number;
-            saleId?: string;
             fulfilment?: components["schemas"]["Fulfilment"];
             graceEndsAt?: string;
             hold?: "TEST_PAYMENT" | "DISPUTE" | "CHARGEBACK" | "REVIEW" | "IN_DOUBT" | "SHORT" | "UNPAID";
@@ -2933,6 +2873,7 @@ export interface components {
             keptForBox?: number;
             lines: components["schemas"]["LineView"][];
             minimumBottles?: number;
+            offlinePayment?: components["schemas"]["OfflinePaymentView"];
             packedAt?: string;
             paymentDueAt?: string;
             pickup?: components["schemas"]["PickupView"];
@@ -2940,25 +2881,18 @@ export interface components {
             placedAt: string;
             placedBy?: string;
             position?: number;
+            promoCode?: string;
+            promoCodeLapsed?: boolean;
             reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             refunded?: boolean;
             replaces?: string;
+            saleId?: string;
             shipment?: components["schemas"]["ShipmentView"];
             status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
             subtotal: number;
             termsVersion?: string;
             total: number;
             updatedAt: string;
-        };
-        OrderPaymentMethod: {
-            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
-            within?: string;
-        };
-        OrderPaymentMethods: {
-            account?: components["schemas"]["BankAccount"];
-            qrCode?: components["schemas"]["PaymentQrCode"];
-            reference?: string;
-            methods: components["schemas"]["OrderPaymentMethod"][];
         };
         OrderWebhook: {
             data: components["schemas"]["AboutOrder"];
@@ -2969,7 +2903,6 @@ export interface components {
             cancellationMessage?: string;
             declined: boolean;
             endsAt: string;
-            saleId: string;
             given: number;
             granted: number;
             items?: components["schemas"]["OwnItem"][];
@@ -2980,10 +2913,16 @@ export interface components {
             price: number;
             productId: string;
             quantity: number;
+            requested: number;
+            saleId: string;
             status: "OPEN" | "GRANTING" | "CLOSED";
             story?: components["schemas"]["SaleStory"];
             taken: number;
-            requested: number;
+        };
+        OwnAllocationRequest: {
+            granted?: number;
+            orderId?: string;
+            quantity: number;
         };
         OwnCoupon: {
             campaignId: string;
@@ -3004,9 +2943,9 @@ export interface components {
             price: number;
             productId: string;
             quantity: number;
+            requested: number;
             status: "OPEN" | "GRANTING" | "CLOSED";
             taken: number;
-            requested: number;
         };
         OwnTerm: {
             en: string;
@@ -3017,17 +2956,16 @@ export interface components {
             others: string[];
             under?: string;
         };
-        OwnAllocationRequest: {
-            granted?: number;
-            orderId?: string;
-            quantity: number;
-        };
         Page: {
             number: number;
             size: number;
             totalElements: number;
             totalIsLowerBound?: boolean;
             totalPages: number;
+        };
+        PageOfAllocationRequestView: {
+            content: components["schemas"]["AllocationRequestView"][];
+            page: components["schemas"]["Page"];
         };
         PageOfAllocationView: {
             content: components["schemas"]["AllocationView"][];
@@ -3053,8 +2991,8 @@ export interface components {
             content: components["schemas"]["DiscountCodeView"][];
             page: components["schemas"]["Page"];
         };
-        PageOfSaleView: {
-            content: components["schemas"]["SaleView"][];
+        PageOfEmailSummary: {
+            content: components["schemas"]["EmailSummary"][];
             page: components["schemas"]["Page"];
         };
         PageOfFinding: {
@@ -3079,10 +3017,6 @@ export interface components {
         };
         PageOfLoggedAction: {
             content: components["schemas"]["LoggedAction"][];
-            page: components["schemas"]["Page"];
-        };
-        PageOfEmailSummary: {
-            content: components["schemas"]["EmailSummary"][];
             page: components["schemas"]["Page"];
         };
         PageOfMissingTerm: {
@@ -3141,6 +3075,10 @@ export interface components {
             content: components["schemas"]["SagaView"][];
             page: components["schemas"]["Page"];
         };
+        PageOfSaleView: {
+            content: components["schemas"]["SaleView"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfSecondPaymentView: {
             content: components["schemas"]["SecondPaymentView"][];
             page: components["schemas"]["Page"];
@@ -3165,10 +3103,6 @@ export interface components {
             content: components["schemas"]["Winner"][];
             page: components["schemas"]["Page"];
         };
-        PageOfAllocationRequestView: {
-            content: components["schemas"]["AllocationRequestView"][];
-            page: components["schemas"]["Page"];
-        };
         PageOfWithdrawal: {
             content: components["schemas"]["Withdrawal"][];
             page: components["schemas"]["Page"];
@@ -3188,15 +3122,15 @@ export interface components {
             attempts: components["schemas"]["Attempt"][];
             cancellationMessage?: string;
             endsAt: string;
-            saleId: string;
             granted: number;
             isOver: boolean;
             name: string;
             opensAt: string;
             orders: components["schemas"]["OrderView"][];
             quantity: number;
-            share?: components["schemas"]["OfferedShare"];
             requested: number;
+            saleId: string;
+            share?: components["schemas"]["OfferedShare"];
         };
         Passkey: {
             createdAt: string;
@@ -3245,6 +3179,33 @@ export interface components {
             orderId?: string;
             outcome: string;
         };
+        PaymentMethodChoice: {
+            confirmedAge?: number;
+            fulfilment?: components["schemas"]["NewFulfilment"];
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+            shownTotal?: number;
+            termsVersion?: string;
+        };
+        PaymentMethodForm: {
+            groupIds?: string[];
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+        };
+        PaymentMethodSales: {
+            figures: components["schemas"]["SalesFigures"];
+            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
+        };
+        PaymentMethods: {
+            account?: components["schemas"]["BankAccount"];
+            atPickupWithin: string;
+            offered: components["schemas"]["OfferedMethod"][];
+            transferWithin: string;
+        };
+        PaymentMethodsForm: {
+            account?: components["schemas"]["BankAccountForm"];
+            atPickupWithin: string;
+            offered: components["schemas"]["PaymentMethodForm"][];
+            transferWithin: string;
+        };
         PaymentQrCode: {
             amount: number;
             image: string;
@@ -3286,6 +3247,11 @@ export interface components {
             removedStores: components["schemas"]["PickupStore"][];
             stores: components["schemas"]["PickupStore"][];
         };
+        PickupPayment: {
+            amount: number;
+            id: string;
+            means: "CASH" | "CARD" | "TRANSFER";
+        };
         PickupStore: {
             address: components["schemas"]["Translations"];
             closed: boolean;
@@ -3325,6 +3291,13 @@ export interface components {
             totals: {
                 [key: string]: number;
             };
+        };
+        PosSaleSources: {
+            free: number;
+            paidOrders: components["schemas"]["FromOrder"][];
+            sales: components["schemas"]["FromSale"][];
+            unknown: number;
+            unpaidOrders: components["schemas"]["FromOrder"][];
         };
         PostalCodeRange: {
             first: string;
@@ -3497,7 +3470,6 @@ export interface components {
         };
         Profile: {
             adult: boolean;
-            marketingConsentAt?: string;
             createdAt: string;
             email: string;
             emailConfirmed: boolean;
@@ -3506,6 +3478,7 @@ export interface components {
             id: string;
             locale: "ko" | "en" | "fr";
             localeIsDefault?: boolean;
+            marketingConsentAt?: string;
             name: string;
             passwordless?: boolean;
             role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
@@ -3529,9 +3502,9 @@ export interface components {
             url: string;
         };
         ProviderSignUp: {
-            marketing?: boolean;
             email: string;
             locale: "ko" | "en" | "fr";
+            marketing?: boolean;
             name: string;
         };
         ProviderStatus: {
@@ -3670,8 +3643,8 @@ export interface components {
         };
         ReportedSale: {
             allocation: boolean;
-            saleId: string;
             name: string;
+            saleId: string;
         };
         RequestedLine: {
             productId: string;
@@ -3703,14 +3676,6 @@ export interface components {
             quantity: number;
             status: "PENDING" | "BACKORDERED" | "NOTPAYED" | "PAYING" | "PREPARING" | "SHIPPING" | "DELIVERED" | "READY" | "COLLECTED" | "STOCK_OUT" | "TIMEOUT" | "CANCELLED";
         };
-        DataLoss: {
-            id: string;
-            lostAfter: string;
-            noticedAt: string;
-        };
-        DataLossResolution: {
-            reason: string;
-        };
         RoleChange: {
             at: string;
             changedBy: string;
@@ -3718,8 +3683,8 @@ export interface components {
             email?: string;
             from: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
             id: string;
-            userId: string;
             to: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
+            userId: string;
         };
         Round: {
             chainHash: string;
@@ -3743,13 +3708,20 @@ export interface components {
             productId: string;
             quantity: number;
         };
+        SagaShortage: {
+            available: number;
+            name?: string;
+            nameFr?: string;
+            nameKo?: string;
+            productId: string;
+            requested: number;
+        };
         SagaSummary: {
             minutes: components["schemas"]["Minute"][];
             open: components["schemas"]["Open"][];
             undecided: number;
         };
         SagaView: {
-            promoCodeProblem?: "UNKNOWN" | "NOT_YOURS" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM";
             createdAt: string;
             customerId: string;
             definitionVersion: number;
@@ -3759,6 +3731,7 @@ export interface components {
             orderId: string;
             paused: boolean;
             pendingCommand?: components["schemas"]["Pending"];
+            promoCodeProblem?: "UNKNOWN" | "NOT_YOURS" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM";
             reason?: "STOCK_OUT" | "PROMO_CODE_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_POS";
             shortages?: components["schemas"]["SagaShortage"][];
             since: string;
@@ -3767,9 +3740,50 @@ export interface components {
             updatedAt: string;
             version: number;
         };
+        SaleCancellationView: {
+            cancelled: number;
+            finished: boolean;
+            message: string;
+            open: number;
+            requestedAt: string;
+            sent: string[];
+            told: number;
+        };
         SaleEarnings: {
             figures: components["schemas"]["SalesFigures"];
             sale: components["schemas"]["ReportedSale"];
+        };
+        SaleItem: {
+            cancellationMessage?: string;
+            missing?: number;
+            perCustomer: number;
+            price?: number;
+            productId: string;
+            quantity: number;
+            remaining: number;
+            status: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "PAUSED" | "CLOSED";
+            tiers?: components["schemas"]["Tier"][];
+            unpaid?: number;
+            waiting: number;
+        };
+        SalePatch: {
+            arrivalsPerSecond?: number | null;
+            ballot?: components["schemas"]["BallotForm"];
+            endsAt?: string;
+            hasWaitlist?: boolean;
+            items?: components["schemas"]["NewSaleItem"][];
+            message?: string | null;
+            minimumBottles?: number | null;
+            name?: string;
+            paymentMethods?: components["schemas"]["PaymentMethodForm"][] | null;
+            paymentWindow?: string | null;
+            perCustomer?: number;
+            price?: number | null;
+            productId?: string;
+            quantity?: number;
+            safeguards?: components["schemas"]["Safeguards"] | null;
+            startsAt?: string;
+            tiers?: components["schemas"]["Tier"][] | null;
         };
         SaleProgress: {
             endsAt: string;
@@ -3780,6 +3794,40 @@ export interface components {
             release: boolean;
             saleId: string;
             stage: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "ENDED" | "CANCELED";
+        };
+        SaleStory: {
+            picture?: string;
+            text?: components["schemas"]["LocalizedText"];
+        };
+        SaleView: {
+            arrivalsPerSecond?: number;
+            available?: number;
+            ballot?: components["schemas"]["BallotView"];
+            cancellationMessage?: string;
+            endsAt: string;
+            hasWaitlist: boolean;
+            id: string;
+            items?: components["schemas"]["SaleItem"][];
+            kind?: "RELEASE" | "ALLOCATION" | "BALLOT";
+            lotteryHash?: string;
+            minimumBottles?: number;
+            missing?: number;
+            name: string;
+            now: string;
+            paymentMethods?: components["schemas"]["OfferedMethod"][];
+            paymentWindow?: string;
+            perCustomer: number;
+            price: number | null;
+            productId: string;
+            quantity: number;
+            reason?: string;
+            remaining: number;
+            safeguards?: components["schemas"]["Safeguards"];
+            startsAt: string;
+            status: "SCHEDULED" | "OPEN" | "SOLD_OUT" | "PAUSED" | "CLOSED";
+            tiers?: components["schemas"]["Tier"][];
+            unpaid?: number;
+            waiting: number;
         };
         SaleWebhook: {
             data: components["schemas"]["SaleProgress"];
@@ -3808,13 +3856,13 @@ export interface components {
             days: components["schemas"]["DaySales"][];
             delivery: components["schemas"]["SalesFigures"];
             from?: string;
+            methods: components["schemas"]["PaymentMethodSales"][];
             other: components["schemas"]["SalesFigures"];
             outsideSales: components["schemas"]["SalesFigures"];
             sale?: components["schemas"]["ReportedSale"];
             sales: components["schemas"]["SaleEarnings"][];
             total: components["schemas"]["SalesFigures"];
             until?: string;
-            methods: components["schemas"]["PaymentMethodSales"][];
             wines: components["schemas"]["WineSales"][];
         };
         Score: {
@@ -3868,8 +3916,8 @@ export interface components {
             granted: number;
             orders: components["schemas"]["ShareOrder"][];
             quantity: number;
-            taken: number;
             requested: number;
+            taken: number;
         };
         ShipmentView: {
             carrier: string;
@@ -3901,13 +3949,13 @@ export interface components {
             merchant: components["schemas"]["Merchant"];
             notices: components["schemas"]["LegalNotices"];
             opening: components["schemas"]["Opening"];
+            paymentMethods: components["schemas"]["PaymentMethods"];
             pickup: components["schemas"]["PickupOffer"];
             region: components["schemas"]["ShopRegion"];
             texts: components["schemas"]["LegalTexts"];
             timesToPay: components["schemas"]["TimesToPay"];
             vat: components["schemas"]["Vat"];
             version: number;
-            paymentMethods: components["schemas"]["PaymentMethods"];
         };
         ShopView: {
             accent?: string;
@@ -3931,6 +3979,7 @@ export interface components {
             notices?: components["schemas"]["NoticeView"][];
             open: boolean;
             pages?: components["schemas"]["ContentLink"][];
+            paymentMethods?: ("PROVIDER" | "AT_PICKUP" | "TRANSFER")[];
             phone?: string;
             picture?: string;
             pricePerLitre: boolean;
@@ -3939,7 +3988,6 @@ export interface components {
             shopName: string;
             terms: string;
             trial: boolean;
-            paymentMethods?: ("PROVIDER" | "AT_PICKUP" | "TRANSFER")[];
             withdrawalDays: number;
             zone: string;
         };
@@ -3953,14 +4001,6 @@ export interface components {
             fr?: string;
             ko: string;
         };
-        SagaShortage: {
-            available: number;
-            name?: string;
-            nameFr?: string;
-            nameKo?: string;
-            productId: string;
-            requested: number;
-        };
         Side: {
             epoch: number;
             free: number;
@@ -3971,9 +4011,9 @@ export interface components {
             withdrawn: number;
         };
         SignUp: {
-            marketing?: boolean;
             email: string;
             locale?: "ko" | "en" | "fr";
+            marketing?: boolean;
             name: string;
             password: string;
             proof?: string;
@@ -3997,8 +4037,8 @@ export interface components {
             id: string;
             name: string;
             role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
-            twoFactor?: boolean;
             status: "INVITED" | "ACTIVE";
+            twoFactor?: boolean;
         };
         Start: {
             confirmedAge?: number;
@@ -4035,9 +4075,9 @@ export interface components {
             productId?: string;
         };
         StockReceipt: {
-            saleId?: string;
             quantity: number;
             reference: string;
+            saleId?: string;
         };
         StockShortage: {
             missing: number;
@@ -4132,12 +4172,8 @@ export interface components {
             notificationId?: string;
             since: string;
         };
-        PosSaleSources: {
-            free: number;
-            paidOrders: components["schemas"]["FromOrder"][];
-            sales: components["schemas"]["FromSale"][];
-            unknown: number;
-            unpaidOrders: components["schemas"]["FromOrder"][];
+        SuppressionLift: {
+            reason: string;
         };
         Term: {
             en: string;
@@ -4313,33 +4349,6 @@ export interface components {
             productId: string;
             quantity: number;
         };
-        PaymentMethodChoice: {
-            confirmedAge?: number;
-            fulfilment?: components["schemas"]["NewFulfilment"];
-            shownTotal?: number;
-            termsVersion?: string;
-            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
-        };
-        PaymentMethodForm: {
-            groupIds?: string[];
-            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
-        };
-        PaymentMethodSales: {
-            figures: components["schemas"]["SalesFigures"];
-            method: "PROVIDER" | "AT_PICKUP" | "TRANSFER";
-        };
-        PaymentMethods: {
-            account?: components["schemas"]["BankAccount"];
-            atPickupWithin: string;
-            offered: components["schemas"]["OfferedMethod"][];
-            transferWithin: string;
-        };
-        PaymentMethodsForm: {
-            account?: components["schemas"]["BankAccountForm"];
-            atPickupWithin: string;
-            offered: components["schemas"]["PaymentMethodForm"][];
-            transferWithin: string;
-        };
         WebhookDelivery: {
             attemptedAt?: string;
             attempts: number;
@@ -4406,15 +4415,6 @@ export interface components {
             place: number;
             productId: string;
             quantity: number;
-        };
-        AllocationRequestView: {
-            customerId: string;
-            saleId: string;
-            granted?: number;
-            id: string;
-            orderId?: string;
-            quantity: number;
-            requestedAt: string;
         };
         Withdrawal: {
             deduction: number;
@@ -4563,30 +4563,6 @@ export interface operations {
         parameters: {
             path: {
                 id: string;
-            };
-        };
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    marketingAskToEndMarketing: {
-        parameters: {
-            query?: {
-                token?: string | null;
-            };
-        };
-        responses: {
-            303: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    marketingEndMarketing: {
-        parameters: {
-            query?: {
-                token?: string | null;
             };
         };
         responses: {
@@ -4761,24 +4737,6 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    announcementEstimate: {
-        parameters: {
-            query?: {
-                sendAt?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["AnnouncementEstimate"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
     announcementEmail: {
         parameters: {
             query: {
@@ -4792,6 +4750,24 @@ export interface operations {
             200: {
                 content: {
                     "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    announcementEstimate: {
+        parameters: {
+            query?: {
+                sendAt?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AnnouncementEstimate"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -5277,38 +5253,6 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    holidayFind: {
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["HolidayView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    holidaySet: {
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewHoliday"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["HolidayView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    holidayRemove: {
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
     campaignList: {
         parameters: {
             query?: {
@@ -5747,21 +5691,6 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    customerParticipations: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["Participation"][];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
     customerOrderList: {
         parameters: {
             query?: {
@@ -5801,6 +5730,21 @@ export interface operations {
             202: {
                 content: {
                     "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerParticipations: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Participation"][];
                 };
             };
             default: components["responses"]["Problem"];
@@ -5955,26 +5899,6 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    moneyEntryList: {
-        parameters: {
-            query: {
-                state: "AWAITED" | "MISSING" | "SURPLUS";
-                method?: "PROVIDER" | "AT_PICKUP" | "TRANSFER" | null;
-                page?: number;
-                size?: number;
-                after?: string | null;
-                exactTotal?: boolean;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["PageOfOrderView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
     discountCodeList: {
         parameters: {
             query?: {
@@ -6043,867 +5967,44 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    saleList: {
-        parameters: {
-            query?: {
-                page?: number;
-                size?: number;
-                after?: string | null;
-                exactTotal?: boolean;
-                current?: boolean;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["PageOfSaleView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleCreate: {
-        parameters: {
-            header?: {
-                "Idempotency-Key"?: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewSale"];
-            };
-        };
-        responses: {
-            201: {
-                content: {
-                    "application/json": components["schemas"]["SaleView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportReceiptKeys: {
-        responses: {
-            200: {
-                content: {
-                    "application/json": {
-                        [key: string]: unknown;
-                    };
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleOne: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleDelete: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleChange: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["SalePatch"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportAdmissions: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/x-ndjson": string;
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    listDownload: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["ListedShare"][];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    listReplace: {
-        parameters: {
-            query?: {
-                titleRow?: number | null;
-                columns?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewShare"][] | null;
-                "application/octet-stream": string;
-                "text/csv": string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["AllocationView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    listColumns: {
-        parameters: {
-            query?: {
-                titleRow?: number | null;
-                columns?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/octet-stream": string;
-                "text/csv": string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["FilePreview"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    listGive: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            header?: {
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewGrant"];
-            };
-        };
-        responses: {
-            201: {
-                content: {
-                    "application/json": components["schemas"]["ShareOrder"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    listLog: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-                page?: number;
-                size?: number;
-                after?: string | null;
-                exactTotal?: boolean;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["PageOfLoggedAction"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    listPreview: {
-        parameters: {
-            query?: {
-                titleRow?: number | null;
-                columns?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/octet-stream": string;
-                "text/csv": string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["CheckedList"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    listSuggest: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-                months?: number;
-                perCustomer?: number;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SuggestedList"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportAudit: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["AuditView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleCancellationProgress: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleCancellationView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleCancellationCreate: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewSaleCancellation"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleCancellationView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleClose: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportEntries: {
-        parameters: {
-            query?: {
-                outcome?: "ADMITTED" | "WAITLISTED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "SALE_NOT_OPEN" | "SALE_CLOSED" | null;
-                page?: number;
-                size?: number;
-                after?: string | null;
-                exactTotal?: boolean;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["PageOfPastEntry"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    entryEnter: {
-        parameters: {
-            header?: {
-                "Queue-Ticket"?: string | null;
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                id: string;
-            };
-        };
-        requestBody?: {
-            content: {
-                "application/json": components["schemas"]["NewEntry"];
-            };
-        };
-        responses: {
-            201: {
-                content: {
-                    "application/json": components["schemas"]["EntryView"];
-                };
-            };
-            202: {
-                content: {
-                    "application/json": components["schemas"]["EntryView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    entryMine: {
-        parameters: {
-            query?: {
-                optional?: boolean;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["EntryView"];
-                };
-            };
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    entryLeave: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleExclude: {
-        parameters: {
-            path: {
-                id: string;
-                customerId: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewExclusion"];
-            };
-        };
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleReadmit: {
-        parameters: {
-            path: {
-                id: string;
-                customerId: string;
-            };
-        };
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportHolders: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-                page?: number;
-                size?: number;
-                after?: string | null;
-                exactTotal?: boolean;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["PageOfHolder"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportLots: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/x-ndjson": string;
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportLotReceipt: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["LotReceipt"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleOpen: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportOutcomes: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/x-ndjson": string;
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    salePause: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    relatedEntryList: {
-        parameters: {
-            query?: {
-                page?: number;
-                size?: number;
-                after?: string | null;
-                exactTotal?: boolean;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["PageOfRelatedEntry"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReminderRequest: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReminderCancel: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleResume: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    reviewGroups: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["ReviewGroup"][];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportStatistics: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["StatisticsView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    storyOfRelease: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleStory"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    storyReplace: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["StoryForm"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleStory"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    releaseReportWinners: {
-        parameters: {
-            query?: {
-                page?: number;
-                size?: number;
-                after?: string | null;
-                exactTotal?: boolean;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["PageOfWinner"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    allocationRequestAll: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-                page?: number;
-                size?: number;
-                after?: string | null;
-                exactTotal?: boolean;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["PageOfAllocationRequestView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    allocationRequestMine: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["OwnAllocationRequest"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    allocationRequestSave: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewAllocationRequest"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["OwnAllocationRequest"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    allocationRequestWithdraw: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    allocationRequestGrant: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            path: {
-                id: string;
-                allocationRequestId: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewAllocationRequest"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["AllocationRequestView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    saleWriteOff: {
-        parameters: {
-            query?: {
-                productId?: string | null;
-            };
-            header?: {
-                "Idempotency-Key"?: string;
-            };
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewWriteOff"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SaleView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    deliveryDeliver: {
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["DeliveryNotice"];
-            };
-        };
-        responses: {
-            202: {
-                content: {
-                    "application/json": components["schemas"]["DeliveryNotice"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
     fulfilmentOffered: {
         responses: {
             200: {
                 content: {
                     "application/json": components["schemas"]["Offered"];
                 };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    holidayFind: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["HolidayView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    holidaySet: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewHoliday"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["HolidayView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    holidayRemove: {
+        responses: {
+            204: {
             };
             default: components["responses"]["Problem"];
         };
@@ -7033,6 +6134,30 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["LoginProvider"][];
                 };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    marketingAskToEndMarketing: {
+        parameters: {
+            query?: {
+                token?: string | null;
+            };
+        };
+        responses: {
+            303: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    marketingEndMarketing: {
+        parameters: {
+            query?: {
+                token?: string | null;
+            };
+        };
+        responses: {
+            204: {
             };
             default: components["responses"]["Problem"];
         };
@@ -7171,21 +6296,31 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    openingChecklist: {
+    moneyEntryList: {
+        parameters: {
+            query: {
+                state: "AWAITED" | "MISSING" | "SURPLUS";
+                method?: "PROVIDER" | "AT_PICKUP" | "TRANSFER" | null;
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+        };
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["Checklist"];
+                    "application/json": components["schemas"]["PageOfOrderView"];
                 };
             };
             default: components["responses"]["Problem"];
         };
     };
-    openingAskAgency: {
+    openingChecklist: {
         responses: {
             200: {
                 content: {
-                    "application/json": components["schemas"]["ProviderStatus"];
+                    "application/json": components["schemas"]["Checklist"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -7211,6 +6346,16 @@ export interface operations {
             202: {
                 content: {
                     "application/json": components["schemas"]["EmailTest"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    openingAskAgency: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ProviderStatus"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -7669,6 +6814,41 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    offlinePaymentChoose: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaymentMethodChoice"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderPaymentMethodsList: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderPaymentMethods"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     paymentStart: {
         parameters: {
             path: {
@@ -7921,41 +7101,6 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["OrderTrace"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    offlinePaymentChoose: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["PaymentMethodChoice"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["OrderView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    orderPaymentMethodsList: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["OrderPaymentMethods"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -9344,6 +8489,846 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    saleList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+                current?: boolean;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfSaleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleCreate: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewSale"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["SaleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportReceiptKeys: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": {
+                        [key: string]: unknown;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleOne: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleDelete: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleChange: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SalePatch"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportAdmissions: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/x-ndjson": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationRequestAll: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfAllocationRequestView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationRequestMine: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OwnAllocationRequest"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationRequestSave: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAllocationRequest"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OwnAllocationRequest"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationRequestWithdraw: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    allocationRequestGrant: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+                allocationRequestId: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAllocationRequest"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AllocationRequestView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listDownload: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ListedShare"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listReplace: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewShare"][] | null;
+                "application/octet-stream": string;
+                "text/csv": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AllocationView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listColumns: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+                "text/csv": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["FilePreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listGive: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewGrant"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["ShareOrder"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listLog: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfLoggedAction"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listPreview: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+                "text/csv": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CheckedList"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listSuggest: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+                months?: number;
+                perCustomer?: number;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SuggestedList"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportAudit: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["AuditView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleCancellationProgress: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleCancellationView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleCancellationCreate: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewSaleCancellation"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleCancellationView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleClose: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportEntries: {
+        parameters: {
+            query?: {
+                outcome?: "ADMITTED" | "WAITLISTED" | "SOLD_OUT" | "ALREADY_ENTERED" | "INELIGIBLE" | "SALE_NOT_OPEN" | "SALE_CLOSED" | null;
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfPastEntry"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    entryEnter: {
+        parameters: {
+            header?: {
+                "Queue-Ticket"?: string | null;
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["NewEntry"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["EntryView"];
+                };
+            };
+            202: {
+                content: {
+                    "application/json": components["schemas"]["EntryView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    entryMine: {
+        parameters: {
+            query?: {
+                optional?: boolean;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EntryView"];
+                };
+            };
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    entryLeave: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleExclude: {
+        parameters: {
+            path: {
+                id: string;
+                customerId: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewExclusion"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleReadmit: {
+        parameters: {
+            path: {
+                id: string;
+                customerId: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportHolders: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfHolder"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportLots: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/x-ndjson": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportLotReceipt: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["LotReceipt"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleOpen: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportOutcomes: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/x-ndjson": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    salePause: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    relatedEntryList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfRelatedEntry"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReminderRequest: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReminderCancel: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleResume: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    reviewGroups: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ReviewGroup"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportStatistics: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["StatisticsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    storyOfRelease: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleStory"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    storyReplace: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StoryForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleStory"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    releaseReportWinners: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+                exactTotal?: boolean;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfWinner"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    saleWriteOff: {
+        parameters: {
+            query?: {
+                productId?: string | null;
+            };
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewWriteOff"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SaleView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     sesNotificationReceive: {
         requestBody: {
             content: {
@@ -9680,6 +9665,21 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    settingsSavePaymentMethods: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditPaymentMethodsForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     settingsSavePickup: {
         requestBody: {
             content: {
@@ -9774,21 +9774,6 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["EditVatForm"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["SettingsView"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
-    settingsSavePaymentMethods: {
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["EditPaymentMethodsForm"];
             };
         };
         responses: {
@@ -10016,6 +10001,21 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    deliveryDeliver: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeliveryNotice"];
+            };
+        };
+        responses: {
+            202: {
+                content: {
+                    "application/json": components["schemas"]["DeliveryNotice"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     todayToday: {
         responses: {
             200: {
@@ -10206,21 +10206,6 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    marketingDecideOnMarketing: {
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["MarketingConsentChange"];
-            };
-        };
-        responses: {
-            200: {
-                content: {
-                    "application/json": components["schemas"]["Profile"];
-                };
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
     userSendLinkAgain: {
         responses: {
             202: {
@@ -10288,6 +10273,21 @@ export interface operations {
         };
         responses: {
             204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    marketingDecideOnMarketing: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MarketingConsentChange"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["Profile"];
+                };
             };
             default: components["responses"]["Problem"];
         };
@@ -10480,18 +10480,6 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
-    customerRecordWithdrawConsent: {
-        parameters: {
-            path: {
-                id: string;
-            };
-        };
-        responses: {
-            204: {
-            };
-            default: components["responses"]["Problem"];
-        };
-    };
     customerRecordBlock: {
         parameters: {
             path: {
@@ -10534,6 +10522,18 @@ export interface operations {
         };
     };
     customerRecordErase: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    customerRecordWithdrawConsent: {
         parameters: {
             path: {
                 id: string;
