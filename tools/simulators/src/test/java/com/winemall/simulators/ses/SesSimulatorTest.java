@@ -304,7 +304,7 @@ class SesSimulatorTest {
         assertThat(said.at("/bounce/bounceType").asString()).isEqualTo("Permanent");
         assertThat(said.at("/bounce/bouncedRecipients/0/emailAddress").asString())
                 .isEqualTo("bounce+anna@simulator.amazonses.com");
-        assertThat(said.at("/email/tags/email-id/0").asString()).isEqualTo("m-1");
+        assertThat(said.at("/mail/tags/email-id/0").asString()).isEqualTo("m-1");
         var certificate =
                 simulator
                         .call("GET", URI.create(message.get("SigningCertURL").asString()).getPath())
