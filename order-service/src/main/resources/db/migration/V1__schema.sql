@@ -6,9 +6,8 @@ create sequence customer_order_number as integer;
 -- last_value has to be a number that no new order can get: see lock_order_numbers.
 select setval('customer_order_number', 1);
 
--- What customers ordered and what became of it. Lines live and die with their order and are never
--- asked for alone, so they are kept in it. A batch updates all rows of a page together, so each needs
--- room for a second version (ADR 118).
+-- Orders. Lines are never queried without their order, so they are embedded in it. A batch updates
+-- all rows of a page together, so each needs room for a second version (ADR 118).
 create table customer_order (
     -- How it was placed.
     id                   uuid        primary key,
@@ -44,15 +43,15 @@ create table customer_order (
     discount             bigint      not null default 0,
     delivery_cost        bigint      not null default 0,
     total                bigint      not null default 0,
-    basis                jsonb,      -- the facts from which the bill is computed; see Basis
+    basis                jsonb,      -- the facts from which the bill is computed; see BillingBasis
     kept_for_box         bigint      not null default 0, -- of a cancelled order, for the delivery of its box
-    refunded             boolean     not null default false, -- in full, after it had left
-    units_kept           jsonb,      -- out of the stock, for each line; null until product-service has taken others back
+    refunded             boolean     not null default false, -- in full, after dispatch
+    units_kept           jsonb,      -- out of the stock, for each line; null until product-service has settled an adjustment
 
     -- Its progress.
     status               text        not null,
     reason               text,
-    position             integer,    -- in the queue for stock
+    position             integer,    -- in the backorder queue
     payment_due_at       timestamptz,
     is_at_provider       boolean     not null default false, -- see GracePeriod
     grace_ends_at        timestamptz,
@@ -60,15 +59,15 @@ create table customer_order (
     offline_payment       jsonb,      -- if it is paid at pick-up or by transfer; see OfflinePayment
     money_balance        bigint      not null default 0, -- of that payment: a surplus, or missing if negative
     is_reopened          boolean     not null default false, -- its payment was withdrawn, and its stock stays committed
-    is_corrected         boolean     not null default false, -- it counts as paid, and the books have taken its sale back
+    is_corrected         boolean     not null default false, -- it counts as paid, and its sale is reversed in the accounts
     deadline_counts_from timestamptz, -- closed days from then on have yet to move its deadline
-    cancel_reason        text,       -- of a cancellation that waits for the saga, or has words of staff
+    cancel_reason        text,       -- of a cancellation that waits for the saga, or has a staff note or message
     cancel_note          text,       -- for staff
     cancel_message       text,       -- for the customer
     hold                 text,       -- why it must not be sent
     is_short             boolean     not null default false, -- a row of shortage names it
     in_doubt             boolean     not null default false, -- possible beside any other hold
-    due_at               timestamptz, -- when the order acts by itself if nothing happens
+    due_at               timestamptz, -- when its timer fires
     saga_version         bigint      not null default 0, -- of the last outcome that it has applied
     version              bigint      not null,
     updated_at           timestamptz not null,
@@ -116,8 +115,8 @@ create index customer_order_offline_payment on customer_order (status) where off
 create index customer_order_unbalanced on customer_order (number) where money_balance <> 0;
 create index customer_order_in_doubt on customer_order (id) where in_doubt;
 
--- The regular audit asks which rows have changed lately. A BRIN index answers that, and costs a write
--- next to nothing.
+-- The regular audit queries recently changed rows. A BRIN index supports that, and adds almost no
+-- write cost.
 create index customer_order_updated_at on customer_order using brin (updated_at)
     with (pages_per_range = 32, autosummarize = on);
 
@@ -130,8 +129,8 @@ create function plain_tracking_numbers(parcels jsonb) returns jsonb
 create index customer_order_tracking_numbers on customer_order using gin (plain_tracking_numbers(parcels))
     where parcels is not null;
 
--- Staff read all orders in the order in which they were stored, and go on where they stopped. Ids do
--- not have that order: an order from the waitlist of a release has the id of the customer's place in it.
+-- Staff read all orders in the order in which they were stored, with keyset pagination. Ids do not
+-- have that order: an order from the waitlist of a release has the id of the customer's admission.
 create index customer_order_stored on customer_order (number, id);
 create index customer_order_status on customer_order (status, number, id);
 
@@ -158,13 +157,13 @@ cross join jsonb_to_recordset(offline_payment -> 'entries')
               "withdrawnBy" text, "withdrawnAt" timestamptz)
 where offline_payment is not null;
 
--- The money of an order that its customer has tried to pay, and what is to be done next.
+-- An order's payment, from its first attempt, and when its next step is due.
 create table payment (
     order_id        uuid        primary key,
     amount          bigint      not null,
     status          text        not null,
-    attempt         integer     not null, -- how often it was tried; part of the provider's key
-    token           text,       -- what the customer pays with; gone once it was used
+    attempt         integer     not null, -- part of the provider's idempotency key
+    token           text,       -- the payment token; cleared after use
     authorize_until timestamptz not null, -- the order's deadline
     captured_at     timestamptz,
     due_at          timestamptz, -- of its next step; null if nothing is to be done
@@ -172,9 +171,9 @@ create table payment (
     last_error      text,
     change_number   bigint      not null, -- see number_change
     updated_at      timestamptz not null,
-    refunded        bigint      not null default 0, -- while the order went on
+    refunded        bigint      not null default 0, -- by partial refunds
     reference       text,       -- the provider's id; null until the provider has sent it
-    test            boolean     not null default false, -- made while the shop was tried out
+    test            boolean     not null default false, -- made in trial mode
     method             text        not null default 'PROVIDER', -- see PaymentMethod
     constraint payment_is_of_an_order foreign key (order_id) references customer_order (id),
     constraint payment_status_is_known
@@ -203,14 +202,14 @@ create table payment_extension (
     number         integer     not null, -- of the last request; part of its command's id
     granted        integer     not null,
     status         text        not null, -- of the last request
-    payment_due_at timestamptz not null, -- the deadline that the last request asks for
+    payment_due_at timestamptz not null, -- the deadline in the last request
     constraint payment_extension_pk primary key (order_id),
     constraint payment_extension_of_order foreign key (order_id) references customer_order (id),
     constraint payment_extension_status_known check (status in ('REQUESTED', 'GRANTED', 'REFUSED')),
     constraint payment_extension_granted_were_requested check (granted between 0 and number)
 );
 
--- What an order gave up while it went on: lines, money or both.
+-- Partial cancellations and refunds: the lines, money or both removed from an order.
 create table order_adjustment (
     id               uuid        primary key, -- also names the refund at the payment provider
     order_id         uuid        not null references customer_order (id),
@@ -220,19 +219,19 @@ create table order_adjustment (
     bill_after       jsonb       not null,
     amount           bigint      not null, -- to be refunded
     retained         bigint      not null, -- what the removed lines had cost and is not refunded
-    repriced         bigint      not null default 0, -- by how much the rest became dearer
+    repriced         bigint      not null default 0, -- the price increase of the remaining lines
     reason           text,       -- for staff
     message          text,       -- for the customer
     requested_at     timestamptz not null,
     stock_settled_at timestamptz,
-    due_at           timestamptz, -- when it is looked after next; null if it is settled
+    due_at           timestamptz, -- when its event is resent; null if it is settled
     constraint order_adjustment_amount_is_not_negative check (amount >= 0)
 );
 
 create index order_adjustment_order on order_adjustment (order_id, id);
 create index order_adjustment_due_at on order_adjustment (due_at) where due_at is not null;
 
--- Captured money on its way back to the customer.
+-- Refunds of captured payments.
 create table refund (
     id           uuid        primary key, -- of its adjustment, or of the order that has ended
     order_id     uuid        not null references customer_order (id),
@@ -257,8 +256,8 @@ create index refund_due_at on refund (due_at) where due_at is not null;
 create index refund_open on refund (requested_at, id)
     where state in ('REQUESTED', 'ACCEPTED', 'HELD', 'FAILED', 'DUE');
 
--- Other programs ask which orders have changed (ADR 89). Each change of an order, its payment or one
--- of its refunds gets the next number.
+-- The change feed for integrations (ADR 89). Each change of an order, its payment or one of its
+-- refunds gets the next number.
 create sequence change_number;
 select setval('change_number', 1);
 
@@ -285,7 +284,7 @@ create trigger customer_order_changed before update on customer_order for each r
                and old.due_at is null and new.due_at is null))
     execute function number_change();
 
--- Leases, and questions to the provider that bring no news, do not count as changes.
+-- Leases, and provider polls that find nothing new, do not count as changes.
 create trigger payment_added before insert on payment for each row execute function number_change();
 create trigger payment_changed before update on payment for each row
     when ((old.amount, old.captured_at) is distinct from (new.amount, new.captured_at)
@@ -348,8 +347,8 @@ create table dispute (
 -- order is locked. Times would not do, because the clocks of two instances can differ.
 create sequence booking_number;
 
--- Money that went back to customers. Rows are only added, so the accounts of a month that is over
--- stay as they were: a refund that fails later gets a second, negative row.
+-- The ledger of money returned to customers. It is append-only, so the accounts of a month that is
+-- over stay as they were: a refund that fails later gets a second, negative row.
 create table returned_money (
     number        bigint      not null default nextval('booking_number'),
     at            timestamptz not null,
@@ -357,8 +356,8 @@ create table returned_money (
     kind          text        not null,
     amount        bigint      not null,
     change_number bigint      not null, -- see number_change
-    -- A CORRECTION takes the sale of an order back that cannot be reopened. A PAYMENT, whose amount is
-    -- negative, books it again.
+    -- A CORRECTION reverses the sale of an order that cannot be reopened. A PAYMENT, whose amount
+    -- is negative, books it again.
     constraint returned_money_kind_is_known
         check (kind in ('REFUND', 'REFUND_BY_STAFF', 'CHARGEBACK', 'CORRECTION', 'PAYMENT'))
 );
@@ -367,12 +366,13 @@ create index returned_money_at on returned_money (at);
 create index returned_money_order on returned_money (order_id);
 create index returned_money_change on returned_money (change_number);
 
--- A chargeback may change nothing but this table, and the readers of changes have to learn of it.
+-- A chargeback may change nothing but this table, and the change feed has to include it.
 create trigger returned_money_added before insert on returned_money
     for each row execute function number_change();
 
 -- The payments that staff had recorded by mistake. Each row is a payment and its correction in the
--- books, because the order's row in `payment` is used for its next attempt. Rows are only added.
+-- books, because the order's row in `payment` is used for its next attempt. The table is
+-- append-only.
 create table withdrawn_payment (
     order_id     uuid        not null references customer_order (id),
     paid_at      timestamptz not null,
@@ -388,7 +388,8 @@ create table withdrawn_payment (
 
 create index withdrawn_payment_order on withdrawn_payment (order_id);
 
--- The country and the rate that a paid order had until its address changed. Rows are only added.
+-- The country and the rate that a paid order had until its address changed. The table is
+-- append-only.
 create table destination_change (
     number      bigint      primary key default nextval('booking_number'),
     order_id    uuid        not null references customer_order (id),
@@ -412,7 +413,7 @@ create table second_payment (
     found_at timestamptz not null
 );
 
--- Wine that a customer gives back after getting it.
+-- Returns (withdrawals, in consumer law).
 create table withdrawal (
     id                  uuid        primary key,
     order_id            uuid        not null references customer_order (id),
@@ -422,7 +423,7 @@ create table withdrawal (
     status              text        not null,
     requested_at        timestamptz not null,
     settled_at          timestamptz,
-    refunded_in_advance boolean     not null default false, -- and the bottles are not back yet
+    refunded_in_advance boolean     not null default false, -- and the bottles are not received yet
     deduction           bigint      not null default 0,
     reason              text        not null default 'CHANGED_MIND', -- see WithdrawalReason
     constraint withdrawal_quantity_is_positive check (quantity > 0),
@@ -553,7 +554,7 @@ create index customer_order_recipient on customer_order
 -- Module sales
 
 -- Releases and allocations (ADR 55). The id is also that of the allotment in product-service. The
--- pools and places of releases are in the tables of libs/first-come.
+-- pools and admissions of releases are in the tables of libs/first-come.
 create table sale (
     -- Its plan.
     id                     uuid        not null,
@@ -596,15 +597,15 @@ create table sale (
     status                 text        not null,
     opens_at               timestamptz not null, -- earlier than planned if it is opened by hand
     ticket                 bigint      not null default 0, -- of its last notice to a customer
-    due_at                 timestamptz, -- when the sale acts by itself if nothing happens
+    due_at                 timestamptz, -- when its timer fires
     created_at             timestamptz not null,
     deleted_at             timestamptz, -- the row stays, so that late replies find it
 
     -- Its allotment, with which the title of the wine arrives.
     wine_title             jsonb,      -- by language
     unit_ml                integer,    -- the volume of a bottle or a case
-    requests               integer     not null, -- how often it has asked for its units
-    available              integer,    -- the units that there were when it last asked for too many
+    requests               integer     not null, -- how often it has requested its units
+    available              integer,    -- the units that there were when it last requested too many
     grows_to               integer,    -- a larger quantity that was requested
     given_back             integer     not null default 0, -- see Shrinkage
     written_off            integer     not null default 0,
@@ -617,7 +618,7 @@ create table sale (
     -- Its cancellation.
     cancelled_at           timestamptz,
     cancellation_message   text,
-    told_until             uuid,       -- customers are told in the order of their ids
+    told_until             uuid,       -- customers are notified in the order of their ids
     told                   integer     not null default 0,
     cancellation_due_at    timestamptz, -- null once the cancellation is finished
 
@@ -655,8 +656,8 @@ create table sale_story (
     constraint sale_story_offer foreign key (offer_id) references sale (id) on delete cascade
 );
 
--- The calls with which staff have decided about the entrants of a release or a ballot. These users
--- can no longer enter it.
+-- The requests with which staff have decided about the entrants of a release or a ballot. These
+-- users can no longer enter it.
 create table sale_decision (
     id        uuid primary key,
     offer_id  uuid not null,
@@ -744,7 +745,7 @@ create table ballot (
     list_closed_at timestamptz
 );
 
--- What the entrants of a ballot ask for. The list is made of the entries that are not withdrawn.
+-- The entries of a ballot. The list is made of the entries that are not withdrawn.
 create table ballot_entry (
     offer_id         uuid        not null references sale (id),
     customer_id      uuid        not null,
@@ -799,7 +800,7 @@ create table ballot_file (
     constraint ballot_file_pkey primary key (offer_id, file, part)
 );
 
--- What the outcome file tells about an order, with a row for each of its wines; see WonOrder.
+-- What the outcome file states about an order, with a row for each of its wines; see WonOrder.
 --
 -- touched_at is when staff or an API key first touched an expired order, its money or its
 -- customer's account (ADR 123). An account counts from the closing of the list, because no place
@@ -855,7 +856,7 @@ create table allocation_request (
     requested_at   timestamptz not null,
     granted     integer,
     order_id    uuid        references customer_order (id),
-    considered  boolean     not null default false, -- it has had its turn at the leftover
+    considered  boolean     not null default false, -- it was considered for the leftover
     constraint allocation_request_once_per_customer unique (sale_id, customer_id),
     constraint allocation_request_once_per_order unique (order_id),
     constraint allocation_request_is_positive check (quantity > 0),
@@ -863,8 +864,8 @@ create table allocation_request (
     constraint allocation_request_granted_has_an_order check ((granted is null) = (order_id is null))
 );
 
--- What customers were told when they entered a release, for operators. It may lack results; pool and
--- place are what counts.
+-- The outcomes of entries to a release, for operators. It may be incomplete; pool and admission are
+-- the source of truth.
 create table sale_entry (
     id          uuid        not null,
     sale_id     uuid        not null,
@@ -890,11 +891,11 @@ create table order_review (
     phone         text,
     address       text,
     card          text,
-    card_is_known boolean     not null default false, -- the provider has answered, perhaps without a card
+    card_is_known boolean     not null default false, -- the provider has responded, perhaps without a card
     paid          boolean     not null default false, -- and not cancelled since
     due_at        timestamptz, -- when it is compared with the others next
     revision      bigint      not null default 0, -- one more for each change of the order
-    cleared_by    text,       -- the member of staff who let it go
+    cleared_by    text,       -- the member of staff who cleared it
     created_at    timestamptz not null
 );
 
@@ -935,7 +936,7 @@ create table bank_transfer (
     id                 uuid        primary key,
     booked_on          date        not null,
     booked_at          time,
-    amount             bigint      not null, -- negative if the bank has taken a credit back
+    amount             bigint      not null, -- negative if the bank has reversed a credit
     currency           text        not null,
     payer              text        not null,
     remittance         text        not null,
@@ -1105,8 +1106,8 @@ create table holiday_plan (
 
 insert into holiday_plan (message) values ('{}');
 
--- The data losses after which the whole shop was audited. No order leaves the shop while the last data loss
--- of a database is missing here (ADR 68).
+-- The data losses after which the whole shop was audited. Shipping is suspended while the last data
+-- loss of a database is missing here (ADR 68).
 create table audited_data_loss (
     service    text        not null,
     noticed_at timestamptz not null,

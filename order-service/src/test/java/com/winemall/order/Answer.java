@@ -12,7 +12,7 @@ import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// An HTTP answer of the service. A `field` is a name, or a JSON pointer such as `/lines/0/name`.
+/// An HTTP response of the service. A `field` is a name, or a JSON pointer such as `/lines/0/name`.
 ///
 /// @param caller who sent the request
 public record Answer(CustomerId caller, HttpResponse<byte[]> response) {
@@ -81,7 +81,7 @@ public record Answer(CustomerId caller, HttpResponse<byte[]> response) {
         return text("/errors/0/field");
     }
 
-    /// The order that the answer names, or else the one that it shows.
+    /// The order that the response names, or else the one that it shows.
     public OrderId orderId() {
         return new OrderId(UUID.fromString(text(has("orderId") ? "orderId" : "id")));
     }

@@ -130,7 +130,7 @@ public record Client(int port, CustomerId id, @Nullable String token, Map<String
         return send("DELETE", path, null);
     }
 
-    /// Returns as soon as the answer begins, and gives each of its lines when it has come.
+    /// Returns as soon as the response begins, and streams its lines.
     public Iterator<String> postForLines(String path, String body) {
         return with("Accept", "application/x-ndjson")
                 .send("POST", path, body.getBytes(StandardCharsets.UTF_8), BodyHandlers.ofLines())

@@ -8,11 +8,11 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /// Keeps what earlier tests have left behind from affecting the next one.
 ///
-/// No saga and no product-service answers their orders and sales, so each advance of the clock
-/// would repeat thousands of messages. These rows therefore never become due again.
+/// No saga and no product-service replies for their orders and sales, so each advance of the clock
+/// would resend thousands of messages. These rows therefore never become due again.
 final class EarlierTests implements BeforeEachCallback {
 
-    /// An ended order without a due time counts as answered, so the time is only moved.
+    /// An ended order without a due time counts as acknowledged, so the time is only moved.
     private static final String NEVER = "'9000-01-01Z'";
 
     /// A row that a polling job has locked is left for the next time, which avoids deadlocks.

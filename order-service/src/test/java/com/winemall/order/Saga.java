@@ -117,7 +117,7 @@ public final class Saga implements AutoCloseable {
         return found.stream().map(type::cast).toList();
     }
 
-    /// Waits for the first event of this type about the order, which follows a repeated call.
+    /// Waits for the first event of this type about the order, which follows a retried request.
     public <E extends OrderEvent> E awaitAfterRetry(OrderId order, Class<E> type) {
         return awaitAsTimePasses()
                 .until(() -> received(type, it -> it.orderId().equals(order)), it -> !it.isEmpty())

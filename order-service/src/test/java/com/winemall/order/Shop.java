@@ -72,7 +72,7 @@ public final class Shop implements AutoCloseable {
 
     // The way of an order.
 
-    /// @param more members of the request's body, each after a comma
+    /// @param more fields of the request's body, each after a comma
     public Answer order(String more) {
         var lines = JsonMapper.shared().writeValueAsString(LINES);
         return customer.post("/api/orders", "{\"lines\":%s%s}".formatted(lines, more));
@@ -110,7 +110,7 @@ public final class Shop implements AutoCloseable {
         return order;
     }
 
-    /// Returns when the money is authorised. The answer waits for [Saga#commitStock].
+    /// Returns when the money is authorised. The response waits for [Saga#commitStock].
     public CompletableFuture<Answer> startPaying(OrderId order, Client by) {
         var answer = inBackground(() -> by.pay(order, "tok_ok"));
         saga.await(order, PaymentAuthorized.class);

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Notices a tracking number that belongs to another parcel. That happens when the previous label
+/// Detects a tracking number that belongs to another parcel. That happens when the previous label
 /// is scanned again, or the rows of a file have slipped.
 final class DuplicateTrackingNumberDetector {
 
-    /// Carriers use their numbers again after some months.
+    /// Carriers reuse their numbers after some months.
     private static final Duration REMEMBERED_FOR = Duration.ofDays(90);
 
     private final Map<String, List<Order>> orders = new HashMap<>();

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Turns the outcomes of the rules of fulfilment into HTTP answers.
+/// Turns the outcomes of the rules of fulfilment into HTTP responses.
 final class FulfilmentResponseMapper {
 
     private FulfilmentResponseMapper() {}
 
-    /// Returns the order if the step was taken.
+    /// Returns the order if the step succeeded.
     ///
     /// @param outcome the outcome; empty if the order was not found
-    /// @throws ProblemException if the rules have refused the step
+    /// @throws ProblemException if the rules have rejected the step
     static Order done(UUID id, Optional<Outcome> outcome) {
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
             case Outcome.Done(var order) -> order;
@@ -32,7 +32,7 @@ final class FulfilmentResponseMapper {
                                 case TEST_PAYMENT -> "It was paid with a test payment. Cancel it";
                                 case DISPUTE ->
                                         "Its payment is disputed or was reversed. Wait for the bank's decision, or check the reversal";
-                                case CHARGEBACK -> "The bank has taken the money back. Cancel it";
+                                case CHARGEBACK -> "The payment was charged back. Cancel it";
                                 case REVIEW ->
                                         "It resembles another order of its release. Clear or cancel it first";
                                 case UNPAID ->
@@ -79,7 +79,7 @@ final class FulfilmentResponseMapper {
             case Outcome.BoxNotPacked _ ->
                     throw new ProblemException(
                             OrderProblem.BOX_NOT_PACKED,
-                            "Several orders share this box. Wait for any payment that is under way, compare the box with all of them, and mark it as packed first");
+                            "Several orders share this box. Wait for any payment in progress, compare the box with all of them, and mark it as packed first");
             case Outcome.CountryNotServed _ -> throw NewFulfilment.countryNotServed();
             case Outcome.DeliveryNotOffered _ ->
                     throw NewFulfilment.notOffered(Fulfilment.Type.DELIVERY);

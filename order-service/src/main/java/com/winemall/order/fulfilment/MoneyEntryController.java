@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The money that staff receive at the counter or by transfer, and the surplus that they give back.
+/// Offline payments that staff receive in a store or by transfer, and repayments of a surplus.
 @RestController
 class MoneyEntryController {
 

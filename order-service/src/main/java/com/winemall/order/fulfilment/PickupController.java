@@ -192,7 +192,7 @@ class PickupController {
     private OrderView byStaff(UUID id, Function<LockedOrder, Outcome> rule) {
         var outcome = batches.change(new OrderId(id), rule);
         if (outcome.orElse(null) instanceof Outcome.WrongCode) {
-            log.atWarn().addKeyValue("orderId", id).log("wrong pick-up code");
+            log.atWarn().addKeyValue("orderId", id).log("incorrect pick-up code");
         }
         return OrderView.forStaff(done(id, outcome));
     }

@@ -241,7 +241,7 @@ class ShipmentImportController {
                     Outcome.WrongCode _,
                     Outcome.TooManyWrongCodes _ ->
                     throw new IllegalStateException(
-                            "unexpected refusal to ship " + locked.order().id());
+                            "unexpected shipping outcome for " + locked.order().id());
         };
     }
 
@@ -303,7 +303,7 @@ class ShipmentImportController {
         PICKUP,
         ADDRESS_CHANGED,
         CONTENTS_CHANGED,
-        /// No order leaves the shop until the audit after a data loss has run.
+        /// Shipping is suspended until the audit after a data loss has run.
         SHIPPING_STOPPED,
         /// Only administrators may ship their own orders.
         OWN_ORDER

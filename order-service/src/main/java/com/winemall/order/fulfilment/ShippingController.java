@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets staff pack an order, and record its way with a carrier.
+/// Lets staff pack an order, and record its shipment and delivery.
 @RestController
 @Tag(name = "Fulfilment")
 class ShippingController {

@@ -1,5 +1,4 @@
-/// Gets a paid order to its customer, and takes wine back: addresses, packing, carriers, pick-up
-/// and withdrawals.
+/// Fulfils paid orders and handles returns: addresses, packing, carriers, pick-up and withdrawals.
 @ApplicationModule(allowedDependencies = {"orders :: *", "orders"})
 @NullMarked
 package com.winemall.order.fulfilment;

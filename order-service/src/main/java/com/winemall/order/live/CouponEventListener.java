@@ -11,7 +11,7 @@ import java.time.Clock;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Forwards results of coupon claims to the customers' open pages.
+/// Forwards results of coupon claims to the customers' WebSocket connections.
 @Component
 class CouponEventListener extends BatchListener<CouponEvent> {
 
@@ -24,7 +24,7 @@ class CouponEventListener extends BatchListener<CouponEvent> {
         this.clock = clock;
     }
 
-    /// Skips old events, because a topic that is replayed would flood the pages with them.
+    /// Skips old events, because a topic that is replayed would flood the clients with them.
     @Override
     protected void handle(List<CouponEvent> events) {
         var since = clock.instant().minus(FeedRegistry.RECENT);
@@ -35,7 +35,7 @@ class CouponEventListener extends BatchListener<CouponEvent> {
                         .toList());
     }
 
-    /// The status is the `outcome` of coupon-service's claim answer. The coupon code is a secret
+    /// The status is the `outcome` of coupon-service's claim response. The coupon code is a secret
     /// and is left out.
     private static CustomerUpdate update(CouponEvent event) {
         var id = event.campaignId().value();

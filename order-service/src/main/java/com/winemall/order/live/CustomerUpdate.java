@@ -8,7 +8,8 @@ import com.winemall.order.orders.web.OrderView;
 import java.util.List;
 import java.util.UUID;
 
-/// The state of an order, a coupon or a position on a waitlist, for the open pages of one customer.
+/// The state of an order, a coupon or a position on a waitlist, for one customer's WebSocket
+/// connections.
 ///
 /// @param version the version, which increases with every change to the order, campaign or release
 public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {

@@ -19,7 +19,7 @@ import org.springframework.web.socket.TextMessage;
 import org.springframework.web.socket.WebSocketSession;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The stream of updates to one gateway, for the customers who have a page open there. Updates are
+/// The stream of updates to one gateway, for the customers who are connected to it. Updates are
 /// queued and sent by a thread of their own; an update that is outdated before it was sent is
 /// dropped.
 final class Feed {
@@ -77,7 +77,7 @@ final class Feed {
                 update,
                 (earlier, later) -> later.version() > earlier.version() ? later : earlier);
         if (waiting.size() > WAITING_MAX) {
-            log.warn("gateway does not read its live feed; closing it");
+            log.warn("live feed buffer full; closing the gateway connection");
             close();
         }
         notifyAll();
@@ -99,7 +99,7 @@ final class Feed {
             }
             socket.close(CloseStatus.GOING_AWAY);
         } catch (IOException | IllegalStateException e) {
-            log.atInfo().addKeyValue("reason", e.toString()).log("live feed broke");
+            log.atInfo().addKeyValue("reason", e.toString()).log("live feed connection lost");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

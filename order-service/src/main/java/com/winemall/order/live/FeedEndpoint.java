@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// The WebSocket endpoint on which a gateway gets its [Feed]. It cannot be reached from outside,
 /// and the gateway gets the changes of only those customers whose access tokens it sends.
 ///
-/// A token that is verified here is cached. When a release opens and a crowd enters, the customer's
+/// A token that is verified here is cached. When a release opens and traffic spikes, the customer's
 /// entry then does not have to wait for the verification.
 @Configuration(proxyBeanMethods = false)
 @EnableWebSocket
@@ -81,7 +81,7 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
             return;
         }
         if (received.length() > MESSAGE_LENGTH_MAX) {
-            log.warn("message on the live feed refused: it is too long");
+            log.warn("live feed message rejected: too long");
         } else {
             handleAll(feedOf(socket), received.toString());
         }
@@ -95,21 +95,21 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
         feeds.sendCurrentOrders(subscribed);
     }
 
-    /// A request fails alone. Only if the keys for verifying tokens cannot be fetched, which
-    /// concerns all customers, does the exception close the connection. The gateway then
-    /// reconnects, and subscribes all its customers again.
+    /// A failed request does not affect the others. Only if the keys for verifying tokens cannot be
+    /// fetched, which concerns all customers, does the exception close the connection. The gateway
+    /// then reconnects, and subscribes all its customers again.
     private void handleAlone(Feed feed, String text, List<CustomerId> subscribed) {
         try {
             handle(feed, json.readValue(text, Request.class), subscribed);
         } catch (BadJwtException _) {
-            log.info("subscription refused: the access token is expired or invalid");
+            log.info("subscription rejected: the access token is expired or invalid");
         } catch (JwtException keysUnavailable) {
             throw keysUnavailable;
         } catch (RuntimeException e) {
             // The exception's message may quote the token.
             log.atWarn()
                     .addKeyValue("reason", e.getClass().getName())
-                    .log("request on the live feed refused");
+                    .log("live feed request rejected");
         }
     }
 
@@ -134,7 +134,7 @@ class FeedEndpoint extends TextWebSocketHandler implements WebSocketConfigurer {
         return (Feed) Objects.requireNonNull(socket.getAttributes().get(FEED));
     }
 
-    /// @param subscribe the access token of a customer who has opened a page
-    /// @param unsubscribe a customer whose last page at this gateway was closed
+    /// @param subscribe the access token of a customer who has connected
+    /// @param unsubscribe a customer whose last connection to this gateway was closed
     private record Request(@Nullable String subscribe, @Nullable CustomerId unsubscribe) {}
 }

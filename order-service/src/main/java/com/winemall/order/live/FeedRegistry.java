@@ -15,15 +15,15 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/// The feeds of the gateways that are connected to this instance. A change of a customer who has no
-/// open page costs no query.
+/// The feeds of the gateways that are connected to this instance. A change of a customer who is not
+/// connected costs no query.
 ///
 /// A customer is subscribed before the orders are read, and versions tell the gateway which state
 /// is newer, so no change is lost in between.
 @Component
 class FeedRegistry implements OrderChangeListener, SmartLifecycle {
 
-    /// When a page connects, it is also sent the changes of this recent period.
+    /// When a client connects, it is also sent the changes of this recent period.
     static final Duration RECENT = Duration.ofMinutes(5);
 
     private final Set<Feed> open = new CopyOnWriteArraySet<>();
@@ -81,8 +81,8 @@ class FeedRegistry implements OrderChangeListener, SmartLifecycle {
         }
     }
 
-    /// Closes the feeds. Each gateway then reconnects, gets the current orders, and tells its pages
-    /// to read their waitlist positions and coupons again, which this class cannot read.
+    /// Closes the feeds. Each gateway then reconnects, gets the current orders, and notifies its
+    /// clients to refetch their waitlist positions and coupons, which this class cannot read.
     @Override
     public void resync() {
         open.forEach(Feed::close);

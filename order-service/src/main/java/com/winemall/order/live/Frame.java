@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param reason why an order ended
 /// @param position the 1-based position in the backorder queue or waitlist
 /// @param at the time of the change
-/// @param order the whole order after a change, so that a page need not ask for it
+/// @param order the whole order after a change, so that the client need not fetch it
 public record Frame(
         Kind type,
         UUID id,

@@ -6,8 +6,8 @@ import java.util.Collection;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Sends updates to all instances, which forward them to the customers' open pages. A lost update
-/// is not resent; [FeedRegistry#resync] makes the pages read the current state.
+/// Sends updates to all instances, which forward them to the customers' WebSocket connections. A
+/// lost update is not resent; [FeedRegistry#resync] makes the clients fetch the current state.
 @Component
 public class LiveBroadcast implements ChannelListener {
 

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads orders for all feeds of this instance, on one thread and one connection. Many pages that
+/// Reads orders for all feeds of this instance, on one thread and one connection. Many clients that
 /// reconnect at once are thus served by a few queries.
 final class OrderReader extends Worker {
 
@@ -29,7 +29,7 @@ final class OrderReader extends Worker {
     private static final int BATCH_MAX = 200;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /// A page is sent at most so many orders when it connects.
+    /// The maximum number of orders sent to a client when it connects.
     static final int SNAPSHOT_MAX = 50;
 
     private final OrderRepository orders;
@@ -37,10 +37,10 @@ final class OrderReader extends Worker {
     private final Clock clock;
     private final FeedRegistry feeds;
 
-    /// Orders that have changed, and customers whose current orders are wanted.
+    /// Orders that have changed, and customers whose current orders were requested.
     private final BlockingQueue<Id<?>> requests = new LinkedBlockingDeque<>();
 
-    /// Each id is in the queue at most once, however often a customer's pages connect.
+    /// Each id is in the queue at most once, however often a customer's clients connect.
     private final Set<Id<?>> queued = ConcurrentHashMap.newKeySet();
 
     OrderReader(OrderRepository orders, MeterRegistry meters, Clock clock, FeedRegistry feeds) {
@@ -49,7 +49,7 @@ final class OrderReader extends Worker {
         this.orders = orders;
         this.reads =
                 Counter.builder("winemall.live.reads")
-                        .description("queries for the orders of customers with open pages")
+                        .description("queries for the orders of connected customers")
                         .register(meters);
         this.clock = clock;
         this.feeds = feeds;
@@ -90,7 +90,7 @@ final class OrderReader extends Worker {
             readCurrent(only(CustomerId.class, batch));
             readChanged(only(OrderId.class, batch));
         } catch (RuntimeException e) {
-            log.atWarn().setCause(e).log("reading orders for open pages failed; retrying");
+            log.atWarn().setCause(e).log("reading orders for live subscribers failed; retrying");
             batch.forEach(this::enqueue);
             LockSupport.parkNanos(RETRY_DELAY.toNanos());
         }
@@ -100,8 +100,7 @@ final class OrderReader extends Worker {
         return ids.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /// Reads what a page is sent when it connects: the orders under way, and those that changed
-    /// recently.
+    /// Reads the snapshot for a new connection: the active orders, and those that changed recently.
     private void readCurrent(List<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;

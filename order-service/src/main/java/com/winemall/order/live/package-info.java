@@ -1,5 +1,5 @@
 /// Sends the changes of customers' orders, waitlist positions and coupons to the gateways, which
-/// have the connections of the open pages (ADR 52).
+/// hold the WebSocket connections (ADR 52).
 @ApplicationModule(allowedDependencies = {"orders :: *", "orders"})
 @NullMarked
 package com.winemall.order.live;

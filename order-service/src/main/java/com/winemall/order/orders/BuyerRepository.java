@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/// Answers the questions of other modules about customers, from their orders.
+/// Queries about customers for other modules, based on their orders.
 public interface BuyerRepository {
 
     /// Returns those of the customers who paid for an order before this time. The order must not be
@@ -42,7 +42,7 @@ public interface BuyerRepository {
     }
 
     /// @param spent the amount spent, in minor units
-    /// @param orders the paid orders whose money has not all gone back
+    /// @param orders the paid orders that were not fully refunded
     /// @param lastOrderAt when the last of them was placed
     record Buyer(CustomerId customerId, long spent, int orders, Instant lastOrderAt) {}
 }

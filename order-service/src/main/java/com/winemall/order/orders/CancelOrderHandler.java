@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Cancels an order that was not shipped. If the saga is still deciding about the order, it asks
-/// the saga to cancel it. Money that was paid is refunded.
+/// Cancels an order that was not shipped. If the saga is still deciding about the order, this
+/// requests the cancellation from the saga. Money that was paid is refunded.
 @Component
 public class CancelOrderHandler {
 
@@ -32,7 +32,8 @@ public class CancelOrderHandler {
         this.timeouts = timeouts;
     }
 
-    /// Cancels the order. If a payment is under way, this first waits a few seconds for it to end.
+    /// Cancels the order. If a payment is in progress, this first waits a few seconds for it to
+    /// end.
     ///
     /// @param isAllowed whether the caller may cancel this order
     /// @param wanted the function that creates the cancellation, with its reason and notes, from

@@ -19,9 +19,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Commits the steps of many customers' checkouts together: choosing pick-up or delivery, accepting
-/// the terms, starting the payment, and storing each answer of the provider. All winners of a
-/// release take these steps within a minute, and a transaction for each step would use up the
-/// database connections (ADR 6).
+/// the terms, starting the payment, and storing each provider response. All winners of a release
+/// take these steps within a minute, and a transaction for each step would use up the database
+/// connections (ADR 6).
 @Component
 public class CheckoutGroupCommitter implements CommitOwner {
 
@@ -52,7 +52,7 @@ public class CheckoutGroupCommitter implements CommitOwner {
         return (Optional<R>) commits.commit(new Step(id, customer, rule));
     }
 
-    /// Like [#change], for a rule that applies an answer of the payment provider.
+    /// Like [#change], for a rule that applies a response of the payment provider.
     ///
     /// @throws IllegalStateException if there is no such order
     @SuppressWarnings("unchecked") // each step gets the result of its own rule
@@ -66,8 +66,8 @@ public class CheckoutGroupCommitter implements CommitOwner {
         return batches.changeAndGet(ids, batch -> takeInOrder(steps, batch));
     }
 
-    /// The provider's answers come last. Otherwise one commit could end an attempt to pay and start
-    /// the next one, and the caller of the failed attempt would find its order PAYING.
+    /// Provider responses are applied last. Otherwise one commit could end an attempt to pay and
+    /// start the next one, and the caller of the failed attempt would find its order PAYING.
     static List<Optional<?>> takeInOrder(List<Step> steps, OrderBatch batch) {
         var results = new Optional<?>[steps.size()];
         IntStream.range(0, steps.size())

@@ -41,7 +41,7 @@ public class ExtensionReplyHandler {
                 .addKeyValue("reply", reply)
                 .log(
                         isApplied
-                                ? "payment extension answered"
+                                ? "payment extension reply applied"
                                 : "stale reply about a payment extension ignored");
     }
 }

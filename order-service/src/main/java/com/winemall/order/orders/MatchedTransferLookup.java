@@ -5,7 +5,7 @@ import com.winemall.order.orders.core.order.Order;
 import java.util.Collection;
 import java.util.Set;
 
-/// Tells orders about imported bank statements, without a dependency on that module.
+/// Looks up imported bank transfers, without a dependency on that module.
 public interface MatchedTransferLookup {
 
     /// Returns those of the orders with a matched bank transfer that staff have neither recorded

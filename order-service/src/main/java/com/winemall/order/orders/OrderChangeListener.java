@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
 
 /// Is notified of every change of an order by any instance. Changes may arrive twice and out of
-/// order; the version tells which is newer. Calls come one after the other.
+/// order; the version shows which is newer. Calls are sequential.
 public interface OrderChangeListener {
 
     /// This instance has changed and committed the order.

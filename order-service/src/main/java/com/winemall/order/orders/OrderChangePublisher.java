@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Tells all instances of this service which orders have changed. Listeners on this instance are
-/// called directly after the commit.
+/// Notifies all instances of this service of changed orders. Listeners on this instance are called
+/// directly after the commit.
 @Component
 class OrderChangePublisher implements ChannelListener {
 
@@ -32,7 +32,7 @@ class OrderChangePublisher implements ChannelListener {
         this.self = ids.next().toString();
     }
 
-    /// Announces the changed orders after the current transaction has committed.
+    /// Publishes the changed orders after the current transaction has committed.
     void announce(Collection<Order> changed) {
         if (changed.isEmpty()) {
             return;

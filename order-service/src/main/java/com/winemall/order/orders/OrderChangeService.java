@@ -36,7 +36,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.function.SingletonSupplier;
 
 /// The one way to change orders: locks them, lets the rules of an [OrderBatch] decide, and stores
-/// and announces the result. Joins the transaction under way, if there is one.
+/// and publishes the result. Joins the current transaction, if there is one.
 @Component
 @Transactional
 public class OrderChangeService {
@@ -109,7 +109,7 @@ public class OrderChangeService {
         notifyListeners(batch);
     }
 
-    /// Changes an order for staff or for the shop itself. [SeparationOfDuties] can refuse the
+    /// Changes an order for staff or for the shop itself. [SeparationOfDuties] can reject the
     /// request.
     ///
     /// @return empty if there is no such order
@@ -123,8 +123,8 @@ public class OrderChangeService {
                 });
     }
 
-    /// Changes an order in a call that its customer can make. The rule has to treat a member of
-    /// staff who owns the order as a customer.
+    /// Changes an order for an endpoint that its customer can use. The rule has to treat a member
+    /// of staff who owns the order as a customer.
     ///
     /// @param isAllowed whether the caller may change this order
     /// @return empty if there is no such order, or the caller may not change it
@@ -208,14 +208,14 @@ public class OrderChangeService {
 
     private void notifyListeners(OrderBatch batch) {
         // This comes before the listeners' slower work, because requests on this instance are
-        // waiting for the announcement.
+        // waiting for the notification.
         changes.announce(batch.visiblyChangedOrders());
         listeners.get().forEach(listener -> listener.stored(batch));
         AfterCommit.run(() -> log(batch));
     }
 
-    /// Creates the outgoing messages. Their ids are derived from the order, so a repeated message
-    /// has the same id.
+    /// Creates the outgoing messages. Their ids are derived from the order, so a resent message has
+    /// the same id.
     private static List<Outgoing> messages(OrderBatch batch) {
         List<Outgoing> messages = new ArrayList<>();
         for (var event :

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /// While the shop is closed, this polling job moves the deadlines to pay and to collect, so that
-/// customers learn them at once. An order that it has missed is moved when it becomes due.
+/// customers see them immediately. An order that it has missed is moved when it becomes due.
 @Component
 class OrderHolidayJob implements PollingJob {
 

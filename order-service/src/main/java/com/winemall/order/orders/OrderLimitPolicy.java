@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Refuses an order if its customer holds too much stock without paying, or has let too many orders
-/// end unpaid. It also refuses a backorder if the customer would wait for too many units of one
+/// Rejects an order if its customer holds too much stock without paying, or has let too many orders
+/// end unpaid. It also rejects a backorder if the customer would wait for too many units of one
 /// product.
 ///
 /// The limit of unpaid bottles protects the stock from strangers, so it does not apply to what
@@ -71,7 +71,7 @@ public class OrderLimitPolicy {
     /// orders of these customers wait until that transaction ends.
     ///
     /// @param isByStaff whether staff have decided about an order
-    /// @return the refused orders
+    /// @return the rejected orders
     Map<OrderId, Outcome> refuse(Collection<Order> placed, Predicate<Order> isByStaff) {
         var limits = settings.get().limits();
         var backordering = customersOf(placed.stream().filter(OrderLimitPolicy::isBackorder));
@@ -166,7 +166,7 @@ public class OrderLimitPolicy {
         return line.units().toBottles(packSizes.of(line.productId()));
     }
 
-    /// Returns the most units that an order of one wine could have without this refusal.
+    /// Returns the most units that an order of one wine could have without this rejection.
     Units unitsWithin(Outcome.TooManyUnpaid refusal, Order order) {
         var left = new Bottles(Math.max(0, refusal.limit().count() - refusal.bottles().count()));
         return left.toUnits(packSizes.of(order.lines().getFirst().productId()));

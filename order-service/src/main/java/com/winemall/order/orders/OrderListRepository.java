@@ -80,7 +80,7 @@ public interface OrderListRepository {
         AWAITED,
         /// An entry that had paid the order was withdrawn.
         MISSING,
-        /// Staff have to give money back.
+        /// Staff have to repay an overpayment.
         SURPLUS
     }
 }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Brings back an order that the database has lost, as a cancelled one. Its customer then finds it
-/// under its address, and is told and refunded like the customer of any other cancelled order.
+/// Restores an order that the database has lost, as a cancelled one. Its customer then finds it at
+/// its URL, and is notified and refunded like the customer of any other cancelled order.
 @Component
 @Transactional
 public class OrderRecoveryService {

@@ -88,7 +88,7 @@ public interface OrderRepository {
     /// Returns the addresses of the orders of these customers, in no particular order.
     Map<CustomerId, List<Fulfilment.Address>> addressesOf(Collection<CustomerId> customers);
 
-    /// Returns the statuses of the orders that are under way, or have changed since a time.
+    /// Returns the statuses of the orders that are active, or have changed since a time.
     ///
     /// @param max the number of orders for each customer; the newest are chosen
     List<CurrentStatus> currentStatuses(Collection<CustomerId> customers, Instant since, int max);

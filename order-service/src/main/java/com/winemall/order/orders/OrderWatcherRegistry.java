@@ -34,7 +34,7 @@ public class OrderWatcherRegistry implements OrderChangeListener {
     /// Watches for a newer version of the order that matches the predicate. Older versions are
     /// ignored, because their notifications may still arrive.
     ///
-    /// @param now the order as it is
+    /// @param now the current state of the order
     public Watch watch(Order now, Predicate<Order> awaited) {
         return watch(now.id(), order -> order.version() > now.version() && awaited.test(order));
     }

@@ -4,7 +4,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import java.util.List;
 
-/// How many bottles one unit of a wine has. The lines of an order learn this with their prices, so
+/// How many bottles one unit of a wine has. The lines of an order get this with their prices, so
 /// this read model of product-service's sizes serves what is decided before that: limits, and
 /// offers.
 public interface PackSizeRepository {

@@ -3,8 +3,8 @@ package com.winemall.order.orders;
 import com.winemall.order.orders.core.order.Order;
 import org.jspecify.annotations.Nullable;
 
-/// Is told the mailbox of the customer who pays an order. Only the customer's access token contains
-/// the mailbox, so it is known only during the customer's own requests.
+/// Receives the mailbox of the customer who pays an order. Only the customer's access token
+/// contains the mailbox, so it is known only during the customer's own requests.
 public interface PayerListener {
 
     /// Is called outside a transaction, and possibly several times for one order.

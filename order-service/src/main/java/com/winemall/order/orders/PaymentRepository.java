@@ -33,10 +33,10 @@ public interface PaymentRepository extends PaymentSteps.Attempts {
     /// @param test whether to look for test payments or for real ones
     boolean anyCaptured(boolean test);
 
-    /// Makes a payment due now if it is waiting for a retry after a failed call.
+    /// Makes a payment due now if it is waiting for a retry after a failed request.
     void askNow(OrderId order, Instant now);
 
-    /// Payments that the provider has to be called for, counted by status.
+    /// Counts the payments that await a provider request, by status.
     List<UnderWay> underWay();
 
     /// @param unanswered the number of payments whose last provider request got no response

@@ -15,15 +15,15 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
         /// The order is committed.
         record Placed(Order order) implements Outcome {}
 
-        /// The request was answered before.
+        /// The request is a retry, and gets the stored response.
         record Repeated(StoredAnswer answer) implements Outcome {}
 
         /// Nothing was placed.
         sealed interface Refusal extends Outcome {}
 
-        /// The customer may not reserve so many units of this product.
+        /// The customer may not backorder so many units of this product.
         ///
-        /// @param backordered the units that the customer's other backorders ask for
+        /// @param backordered the units in the customer's other backorders
         record TooManyBackordered(int backordered, int max) implements Refusal {}
 
         /// The customer has to pay or cancel other orders first.
@@ -36,7 +36,7 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
 
         record Closed(Holiday holiday) implements Refusal {}
 
-        /// The first request with this key is under way.
+        /// The first request with this key is in progress.
         record InProgress() implements Refusal {}
     }
 }

@@ -171,7 +171,7 @@ public class PlaceOrderHandler implements CommitOwner {
     private StoredAnswer earlier(StoredAnswer answer) {
         return answers.find(answer.key())
                 .orElseThrow(
-                        () -> new IllegalStateException("no stored answer for " + answer.key()));
+                        () -> new IllegalStateException("no stored response for " + answer.key()));
     }
 
     @Override

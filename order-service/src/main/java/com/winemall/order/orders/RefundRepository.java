@@ -18,7 +18,7 @@ public interface RefundRepository extends OrderChildRepository<Refund> {
 
     Optional<Refund> find(UUID id);
 
-    /// Makes an order's refunds due now, if the provider may have news about them.
+    /// Makes an order's refunds due now, if their state may have changed at the provider.
     void lookNow(OrderId order, Instant now);
 
     /// Leases refunds that are due, skipping those that another transaction has locked.

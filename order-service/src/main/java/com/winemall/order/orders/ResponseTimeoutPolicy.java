@@ -3,8 +3,8 @@ package com.winemall.order.orders;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
-/// How long a request waits for another service before it is answered without the result. The work
-/// goes on after that. These are real seconds, and the gateway waits longer.
+/// How long a request waits for another service before it responds without the result. The work
+/// continues asynchronously. These are real seconds, and the gateway waits longer.
 @Component
 public class ResponseTimeoutPolicy {
 
@@ -13,12 +13,12 @@ public class ResponseTimeoutPolicy {
         return Duration.ofSeconds(5);
     }
 
-    /// For the end of a payment that is under way when its order is to be cancelled.
+    /// For the end of a payment that is in progress when its order is to be cancelled.
     public Duration cancellation() {
         return Duration.ofSeconds(4);
     }
 
-    /// For product-service to answer a sale that was planned or changed.
+    /// For product-service to reply about a sale that was planned or changed.
     public Duration units() {
         return Duration.ofSeconds(2);
     }

@@ -47,7 +47,7 @@ public class SagaOutcomeListener implements PollListener<OrderOutcome> {
     }
 
     /// An order is unknown only if the database has lost it. A dead letter would not help, and the
-    /// saga would cause another one with each repetition. The audit reports the saga instead.
+    /// saga would cause another one with each resend. The audit reports the saga instead.
     private static void apply(OrderBatch batch, OrderOutcome outcome) {
         batch.find(outcome.orderId())
                 .ifPresentOrElse(

@@ -4,7 +4,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.settings.OfferedMethod;
 import java.util.List;
 
-/// Tells this module, which does not know sales, how the orders of a sale may be paid.
+/// Looks up a sale's payment methods, without a dependency on the sales module.
 public interface SalePaymentMethodLookup {
 
     /// Returns an empty list if the sale has the shop's methods.

@@ -8,7 +8,7 @@ import com.winemall.contracts.CustomerId;
 ///
 /// [OrderChangeService#change] applies this rule, so a new staff endpoint needs no code for it. The
 /// caller is that of this thread's request; polling jobs and consumers have none, and are never
-/// refused. This is an interface because the root of `orders` must not know HTTP.
+/// rejected. This is an interface because the root of `orders` must not know HTTP.
 public interface SeparationOfDuties {
 
     /// Returns whether the caller is staff who must leave this customer's orders to a colleague.

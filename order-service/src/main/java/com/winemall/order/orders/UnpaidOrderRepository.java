@@ -24,7 +24,7 @@ public interface UnpaidOrderRepository {
     /// including those of sales.
     Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since);
 
-    /// @return the units that the waiting and undecided backorders of these customers ask for
+    /// @return the units in the waiting and undecided backorders of these customers
     Map<CustomerAndProduct, Integer> backorderedBy(Set<CustomerId> customers);
 
     /// @param bottles the bottles in pending or payable orders

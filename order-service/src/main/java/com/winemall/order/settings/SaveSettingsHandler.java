@@ -75,7 +75,7 @@ class SaveSettingsHandler {
         this.clock = clock;
     }
 
-    /// Saving the values that are already saved changes nothing, so a request can be repeated.
+    /// Saving the values that are already saved changes nothing, so a request can be retried.
     ///
     /// @param basedOn the version of the settings that the editor has seen
     /// @param edit the function that derives the new section from the latest settings
@@ -164,8 +164,8 @@ class SaveSettingsHandler {
         }
     }
 
-    /// A version is at least the time in milliseconds. A counter would go back with the database,
-    /// and the read models would ignore the versions that it gave a second time.
+    /// A version is at least the time in milliseconds. A counter would be rolled back by a data
+    /// loss, and the read models would ignore the versions that it gave a second time.
     private long versionAfter(long stored) {
         return Math.max(clock.millis(), Math.max(stored, readModel.get().version()) + 1);
     }
@@ -192,7 +192,7 @@ class SaveSettingsHandler {
             publish(SettingsChanged.of(version, document));
             log.atInfo()
                     .addKeyValue("version", version)
-                    .log("shop settings published again after a data loss");
+                    .log("shop settings republished after a data loss");
         }
     }
 

@@ -22,7 +22,7 @@ interface SectionForm<S extends Section> {
 
     /// Sets the fields that the form declares.
     ///
-    /// @throws ProblemException for a value that their annotations cannot refuse
+    /// @throws ProblemException for a value that their annotations cannot reject
     default void fill(SectionBuilder<S> section, S before) {}
 
     /// Returns the section as this request changes it.

@@ -19,8 +19,8 @@ import org.springframework.core.ResolvableType;
 import org.springframework.stereotype.Component;
 
 /// Adds each [Setting] of a section to the schema of its [SectionForm]. The console takes the
-/// limits of its inputs from there. The schemas of answers have no bounds, because a property may
-/// have set a value outside them.
+/// limits of its inputs from there. Response schemas have no bounds, because a property may have
+/// set a value outside them.
 @Component
 public class SettingSchemaConverter implements ModelConverter {
 

@@ -49,8 +49,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The merchant's settings, for administrators. A change is in force on this instance when it is
-/// answered, and in the whole shop about two seconds later.
+/// The merchant's settings, for administrators. A change is in force on this instance when the
+/// response is sent, and in the whole shop about two seconds later.
 @RestController
 class SettingsController {
 

@@ -39,7 +39,7 @@ class SettingsHistoryRepository {
         this.jdbc = jdbc;
     }
 
-    /// Makes other changes wait until the transaction ends. Reading goes on.
+    /// Makes other changes wait until the transaction ends. Reads are not blocked.
     void lock() {
         jdbc.sql("lock table settings_change in exclusive mode").update();
     }

@@ -2,7 +2,7 @@ package com.winemall.order.settings;
 
 import com.winemall.starter.web.Problem;
 
-/// The ways in which a change of the settings is refused, besides invalid fields.
+/// The problems that reject a settings change, besides invalid fields.
 interface SettingsProblem {
 
     Problem SETTINGS_CHANGED =

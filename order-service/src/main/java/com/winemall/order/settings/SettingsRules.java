@@ -53,7 +53,7 @@ class SettingsRules {
         return orders.anyExists();
     }
 
-    /// @throws ProblemException if the change is refused
+    /// @throws ProblemException if the change is rejected
     void check(SectionName changed, ShopSettings before, ShopSettings after) {
         switch (changed) {
             case OPENING -> checkOpening(before, after);

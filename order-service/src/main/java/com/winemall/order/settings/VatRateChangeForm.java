@@ -27,7 +27,7 @@ record VatRateChangeForm(
 
     /// Returns the changes, earliest first.
     ///
-    /// @throws ProblemException for a repeated date, or one such as the year 27
+    /// @throws ProblemException for a duplicate date, or one such as the year 27
     static List<VatRateChange> changes(String field, List<VatRateChangeForm> forms) {
         var days = forms.stream().map(VatRateChangeForm::from).distinct().toList();
         if (days.size() < forms.size() || days.stream().anyMatch(it -> it.getYear() / 100 != 20)) {

@@ -90,7 +90,7 @@ record ZoneForm(
         }
     }
 
-    /// @throws ProblemException for a value that the annotations cannot refuse
+    /// @throws ProblemException for a value that the annotations cannot reject
     static List<DeliveryZone> zones(List<ZoneForm> forms) {
         List<DeliveryZone> zones = new ArrayList<>();
         for (var form : forms) {
@@ -145,7 +145,7 @@ record ZoneForm(
                 vat == null ? null : vat.vat(path));
     }
 
-    /// If fewer bottles could cost more, giving one up could raise the price of the parcel.
+    /// If fewer bottles could cost more, removing one could raise the price of the parcel.
     private void requireRisingPrices(String field) {
         for (int i = 1; i < prices.size(); i++) {
             var smaller = prices.get(i - 1);
@@ -167,7 +167,7 @@ record ZoneForm(
                 .orElseThrow(() ->
                         ProblemException.invalid(
                                 field,
-                                "must be beginnings of the country's codes such as 63, or ranges such as 63000..63644, which %s is not"
+                                "must be postal code prefixes such as 63, or ranges such as 63000..63644, which %s is not"
                                         .formatted(typed)));
     }
 }

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tells how zones that are not saved yet are understood, so that no page has to read postal codes.
+/// Previews unsaved zones, so that the frontend need not parse postal codes.
 @Tag(name = "Settings")
 @RestController
 class ZonePreviewController {
@@ -89,7 +89,7 @@ class ZonePreviewController {
             @NotNull @Size(max = 250) List<@NotNull String> countries,
             @NotNull @Size(max = 200) List<@NotNull @Size(max = 200) String> postalCodes) {
 
-        /// A draft may have no name yet, so its index tells it from the others.
+        /// A draft may have no name yet, so its index distinguishes it from the others.
         private DeliveryZone zone(int index) {
             var entries =
                     postalCodes.stream()

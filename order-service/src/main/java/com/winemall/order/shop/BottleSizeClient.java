@@ -4,7 +4,7 @@ import com.winemall.contracts.ProductId;
 import java.util.Collection;
 import java.util.Map;
 
-/// The sizes of bottles, which only product-service stores. It refuses to change the size of a wine
+/// The sizes of bottles, which only product-service stores. It rejects a size change for a wine
 /// that was ordered, so an order need not keep it.
 public interface BottleSizeClient {
 

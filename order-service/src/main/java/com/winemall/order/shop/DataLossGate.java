@@ -101,17 +101,16 @@ public class DataLossGate extends LoadedAtStart {
                 log.atWarn()
                         .setCause(e)
                         .log(
-                                "data losses of other services not read; their last state stays in force");
+                                "reading the data loss state of other services failed; keeping the last state");
             }
             isFailing = true;
         }
     }
 
-    /// Without this, the first requests of an instance could buy after a data loss, and would be
-    /// refused a hand-over although there is none.
+    /// Without this, the first requests of an instance could buy after a data loss, or find
+    /// shipping suspended although there was none.
     ///
-    /// The service also starts while Kafka is down. It then lets no order leave until Kafka is
-    /// back.
+    /// The service also starts while Kafka is down. Shipping is then suspended until Kafka is back.
     @Override
     protected void load() {
         readOthers();

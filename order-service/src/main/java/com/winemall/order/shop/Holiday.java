@@ -20,7 +20,7 @@ public record Holiday(Instant from, Instant until, LocalizedText message) {
         return !now.isBefore(from) && now.isBefore(until);
     }
 
-    /// The answer to a request that would lead to a new order.
+    /// The rejection of a request that would lead to a new order.
     public ProblemException refusal() {
         return new ProblemException(
                 SHOP_ON_HOLIDAY,

@@ -59,7 +59,7 @@ public class HolidayCache implements ChannelListener {
         return notOver().filter(it -> it.includes(time)).isPresent();
     }
 
-    /// Refuses a request that would lead to a new order during a holiday.
+    /// Rejects a request that would lead to a new order during a holiday.
     ///
     /// @throws ProblemException `SHOP_ON_HOLIDAY`
     public void requireOpen() {

@@ -42,7 +42,7 @@ class HttpBottleSizeClient implements BottleSizeClient {
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("sizes of bottles not looked up");
+                    .log("bottle size lookup failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,
                     "product-service did not return the bottle sizes; try again in a moment");

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
-/// Looks the numbers up in product-service, with the operator's token. Only reports and workbooks
-/// use it, so no order depends on this call.
+/// Looks up SKUs in product-service, with the operator's token. Only reports and workbooks use it,
+/// so no order depends on this call.
 @Component
 class HttpSkuClient implements SkuClient {
 
@@ -41,7 +41,7 @@ class HttpSkuClient implements SkuClient {
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("numbers of wines not looked up");
+                    .log("SKU lookup failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,
                     "product-service did not return the SKUs; try again in a moment");

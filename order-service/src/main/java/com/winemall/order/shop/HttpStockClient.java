@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
-/// Without an answer, the saga alone decides about a replacement, and no order is reinstated.
+/// Without a response, the saga alone decides about a replacement, and no order is reinstated.
 @Component
 class HttpStockClient implements StockClient {
 
@@ -49,7 +49,7 @@ class HttpStockClient implements StockClient {
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("unclaimed stock not looked up");
+                    .log("unclaimed stock lookup failed");
             return Map.of();
         }
     }

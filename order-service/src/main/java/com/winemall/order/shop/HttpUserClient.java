@@ -128,7 +128,7 @@ class HttpUserClient implements UserClient, UserDirectoryClient {
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("users not looked up");
+                    .log("user lookup failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,
                     "user-service did not return the customers; try again in a moment");

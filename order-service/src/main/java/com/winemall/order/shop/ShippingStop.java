@@ -16,16 +16,16 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// No order leaves the shop between a data loss and the first audit after it, because any order may
-/// have lost its cancellation, its refund or its shipment (ADR 68). Resolving the data loss does
-/// not end this stop.
+/// Suspends shipping between a data loss and the first audit after it, because any order may have
+/// lost its cancellation, its refund or its shipment (ADR 68). Resolving the data loss does not end
+/// this stop.
 @Component
 public class ShippingStop {
 
     private static final Logger log = LoggerFactory.getLogger(ShippingStop.class);
 
     /// An audit that began sooner after a data loss would take the last payments before it for
-    /// steps that are still under way.
+    /// steps that are still in progress.
     private static final Duration GRACE = AuditRule.PAYMENT_MATCHES_PROVIDER.grace();
 
     private final DataLossService own;
@@ -40,7 +40,7 @@ public class ShippingStop {
         this.clock = clock;
     }
 
-    /// It asks the database, so call it only when an order is about to leave.
+    /// This queries the database, so call it only when an order is about to be dispatched.
     public boolean isInForce() {
         // The unnoticed loss is checked first. Otherwise a loss that is noticed between the two
         // checks would be missed by both.

@@ -4,10 +4,10 @@ import com.winemall.contracts.ProductId;
 import java.util.Collection;
 import java.util.Map;
 
-/// The merchant's own numbers of wines. Only product-service stores them.
+/// The SKUs of wines. Only product-service stores them.
 public interface SkuClient {
 
-    /// Returns the numbers as they are now. Wines without one, and deleted wines, are left out.
+    /// Returns the current SKUs. Wines without one, and deleted wines, are left out.
     ///
     /// @param authorization the header of the operator's own request
     Map<ProductId, String> of(Collection<ProductId> wines, String authorization);

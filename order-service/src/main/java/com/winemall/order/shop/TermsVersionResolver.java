@@ -38,7 +38,7 @@ public class TermsVersionResolver {
         if (isKnown(version)) {
             return version;
         }
-        // A gateway may have learnt of a new version before this instance.
+        // A gateway may have received a new version before this instance.
         settings.refresh();
         inFiles = LegalDirectory.versions("terms", directory);
         if (!isKnown(version)) {

@@ -292,7 +292,7 @@ class LiveIT {
         open().awaitFrame("order", order, "STOCK_OUT");
     }
 
-    /// The gateway's `WebSocketIT` shows that its pages get `resync` after that.
+    /// The gateway's `WebSocketIT` shows that its clients get `resync` after that.
     @Test
     void the_feed_is_closed_when_another_instance_dies_with_unsent_updates() throws Exception {
         var feed = open();

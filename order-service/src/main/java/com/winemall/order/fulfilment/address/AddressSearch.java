@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment.address;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A country's directory of addresses and their post codes.
+/// A country's directory of addresses and their postal codes.
 interface AddressSearch {
 
     /// Two letters (ISO 3166-1).
@@ -17,7 +17,7 @@ interface AddressSearch {
         /// @param total the total number of matches
         record Found(List<FoundAddress> addresses, int total) implements Answer {}
 
-        /// The directory refuses the query, for example because it names a whole province or has
+        /// The directory rejects the query, for example because it names a whole province or has
         /// only digits.
         record TooVague() implements Answer {}
 

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tells what delivery to a place would cost, so that no page has to know the tariff.
+/// Quotes the delivery cost for a destination, so that the frontend need not know the tariff.
 @Tag(name = "Address")
 @RestController
 class DeliveryQuoteController {
@@ -67,7 +67,7 @@ class DeliveryQuoteController {
         if (id != null) {
             if (caller == null) {
                 throw new ProblemException(
-                        CommonProblem.UNAUTHENTICATED, "Log in to ask about an order");
+                        CommonProblem.UNAUTHENTICATED, "Log in to get a quote for an order");
             }
             var order = OrderAccess.asCustomer(orders, caller, id);
             var rate = order.conditions().rateInZoneOf(today);

@@ -16,7 +16,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Korea's road name addresses (도로명주소 검색 API of juso.go.kr). It answers errors with status 200 and
+/// Korea's road name addresses (도로명주소 검색 API of juso.go.kr). It reports errors with status 200 and
 /// a code.
 @Component
 @ConditionalOnProperty(name = "winemall.address-search.provider", havingValue = "JUSO")
@@ -28,13 +28,14 @@ class JusoAddressClient implements AddressSearch {
     private static final String SEARCH =
             "/addrlink/addrLinkApi.do?confmKey={key}&currentPage=1&countPerPage=10&resultType=json&keyword={words}";
 
-    /// The address service refuses queries with these characters and words, because it takes them
-    /// for SQL injection.
+    /// The address service rejects queries with these characters and words, because it treats them
+    /// as SQL injection.
     private static final Pattern REFUSED =
             Pattern.compile(
                     "(?i)[%=<>\\[\\]]|\\b(or|select|insert|delete|update|create|drop|exec|union|fetch|declare|truncate)\\b");
 
-    /// The codes for words that are empty, too short, too long, only digits, or match too much.
+    /// The error codes for queries that are empty, too short, too long, only digits, or match too
+    /// much.
     private static final Set<String> BAD_WORDS =
             Set.of("E0005", "E0006", "E0008", "E0009", "E0010", "E0011", "E0012", "E0013", "E0015");
 

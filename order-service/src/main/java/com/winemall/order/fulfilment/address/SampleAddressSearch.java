@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
-/// The local mall's directory, which needs no key and no network.
+/// The local demo shop's directory, which needs no key and no network.
 @Component
 @ConditionalOnProperty(name = "winemall.address-search.provider", havingValue = "SAMPLES")
 class SampleAddressSearch implements AddressSearch {

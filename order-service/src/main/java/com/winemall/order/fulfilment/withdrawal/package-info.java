@@ -1,4 +1,4 @@
-/// Wine that customers give back within the time that consumer law gives them.
+/// Returns within the statutory withdrawal period.
 @NullMarked
 package com.winemall.order.fulfilment.withdrawal;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Records the last block of each account. A blocked customer cannot pay, so a ballot has to tell
-/// such a winner from one who let the order lapse (ADR 96).
+/// Records the last block of each account. A blocked customer cannot pay, so a ballot has to
+/// distinguish such a winner from one who let the order lapse (ADR 96).
 @Component
 class AccountBlockRepository {
 

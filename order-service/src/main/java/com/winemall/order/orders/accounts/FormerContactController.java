@@ -40,6 +40,6 @@ class FormerContactController {
                 .orElseThrow(() ->
                         new ProblemException(
                                 CommonProblem.NOT_FOUND,
-                                "The shop keeps no contact of a former customer " + id));
+                                "There are no contact details for former customer " + id));
     }
 }

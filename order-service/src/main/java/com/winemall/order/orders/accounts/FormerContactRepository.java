@@ -35,7 +35,7 @@ class FormerContactRepository {
     }
 
     /// Deletes the contacts of the customers who have all their wine and all their money. A refund
-    /// that the provider has confirmed stays due for as long as the bank may still send it back.
+    /// that the provider has confirmed stays due for as long as the bank may still reject it.
     void deleteSettled() {
         jdbc.sql(
                         """

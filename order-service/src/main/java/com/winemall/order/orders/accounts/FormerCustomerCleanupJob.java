@@ -138,8 +138,8 @@ class FormerCustomerCleanupJob {
         return texts(left, it -> it.contact() == null ? null : field.apply(it.contact()));
     }
 
-    /// Cancels the orders that could not be cancelled when their customers left, because a payment
-    /// was under way.
+    /// Cancels the orders that could not be cancelled when their accounts were deleted, because a
+    /// payment was in progress.
     @Scheduled(fixedDelay = 10, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     void cancelOrders() {
         cancel(jdbc.sql(OPEN_ORDERS));
@@ -157,7 +157,7 @@ class FormerCustomerCleanupJob {
     void deletePersonalData() {
         contacts.deleteSettled();
         buyers.deleteSpendingOfFormerCustomers();
-        // A request that was under way during the deletion has stored its answer after it.
+        // A request that was in progress during the deletion has stored its response after it.
         eraser.erase(
                 jdbc.sql(
                                 """

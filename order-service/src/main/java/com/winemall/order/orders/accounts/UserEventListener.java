@@ -10,7 +10,7 @@ import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Learns which accounts were blocked, changed by staff or deleted.
+/// Consumes the events of accounts that were blocked, changed by staff or deleted.
 @Component
 class UserEventListener extends BatchListener<UserEvent> {
 

@@ -5,7 +5,7 @@ import com.winemall.starter.jobs.PollingJob;
 import java.time.Clock;
 import org.springframework.stereotype.Component;
 
-/// Repeats the event of each adjustment until its stock is settled.
+/// Resends the event of each adjustment until its stock is settled.
 @Component
 class AdjustmentRetryJob implements PollingJob {
 

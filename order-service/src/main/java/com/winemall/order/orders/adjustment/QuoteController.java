@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tells what cancelling, returning or refunding bottles would do, so that a page can say so first.
+/// Previews the effect of cancelling, returning or refunding bottles.
 @RestController
 class QuoteController {
 

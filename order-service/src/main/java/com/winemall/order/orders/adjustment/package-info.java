@@ -1,4 +1,5 @@
-/// Parts of orders that are cancelled, refunded or replaced while the order goes on with the rest.
+/// Parts of orders that are cancelled, refunded or replaced while the rest of the order stays
+/// active.
 @NullMarked
 package com.winemall.order.orders.adjustment;
 

@@ -9,7 +9,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Reads the numbers that the trigger `number_change` gives to the changes of orders, payments and
-/// refunds, and to the money that goes back.
+/// refunds, and to the entries in `returned_money`.
 @Repository
 public class ChangeNumberRepository {
 

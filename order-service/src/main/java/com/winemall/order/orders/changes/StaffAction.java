@@ -11,7 +11,7 @@ import java.time.Instant;
 /// @param status the order status after the change
 record StaffAction(Instant at, String by, Subject subject, OrderStatus status) {
 
-    /// What was changed. If a call changes several of these, the first one counts.
+    /// What was changed. If a request changes several of these, the first one counts.
     enum Subject {
         STATUS,
         REFUND,

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Records who has changed an order. It listens to all batches, so a new call of staff needs no
+/// Records who has changed an order. It listens to all batches, so a new staff endpoint needs no
 /// code for it. The changes of customers, polling jobs and the saga cost no statement.
 @Repository
 class StaffActionRepository implements OrderBatchListener {

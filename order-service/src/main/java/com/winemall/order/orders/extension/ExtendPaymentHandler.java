@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/// Gives a customer more time to pay: asks product-service to hold the stock for longer, and waits
+/// Gives a customer more time to pay: requests a longer stock hold from product-service, and waits
 /// until [ExtensionReplyHandler] has moved the deadline.
 @Component
 class ExtendPaymentHandler {

@@ -110,7 +110,7 @@ class PaymentExtensionController {
             case Outcome.OthersWait(var order) ->
                     throw refused(
                             OrderProblem.OTHERS_WAIT,
-                            "Other customers wait for this wine. Pay by " + order.paymentDueAt(),
+                            "Other customers are waiting for this wine. Pay by " + order.paymentDueAt(),
                             order);
             case Outcome.LimitReached(var order) ->
                     throw refused(

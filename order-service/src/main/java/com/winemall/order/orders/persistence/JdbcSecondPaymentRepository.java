@@ -42,7 +42,7 @@ class JdbcSecondPaymentRepository implements SecondPaymentRepository, OrderBatch
         }
     }
 
-    /// The order's own payment is due until the provider has answered the refund.
+    /// The order's own payment is due until the provider has responded to the refund request.
     @Override
     public List<SecondPaymentView> list(long offset, int size) {
         return jdbc.sql(

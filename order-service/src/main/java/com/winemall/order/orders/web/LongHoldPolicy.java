@@ -19,7 +19,7 @@ public class LongHoldPolicy {
     }
 
     /// Checks a request that would move the deadline to pay. Call it before the transaction,
-    /// because it asks user-service if staff act for the customer.
+    /// because it queries user-service if staff act for the customer.
     ///
     /// @throws ProblemException `EMAIL_NOT_CONFIRMED` for the customer, and
     ///   `CUSTOMER_NOT_CONFIRMED` for staff

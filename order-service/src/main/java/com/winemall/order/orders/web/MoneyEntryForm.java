@@ -6,11 +6,11 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.StrictBody;
 import java.util.UUID;
 
-/// The part of a request with which staff record money. Each call has a record of its own, because
-/// generated clients know their schemas by name.
+/// The part of a request with which staff record money. Each endpoint has a record of its own,
+/// because generated clients know their schemas by name.
 public interface MoneyEntryForm extends StrictBody {
 
-    /// The client makes the id, and the same id again records nothing.
+    /// The client generates the ID, which makes the request idempotent.
     UUID id();
 
     MoneyEntry.Means means();

@@ -110,7 +110,7 @@ public record NewFulfilment(
             @Nullable @Pattern(regexp = "[A-Z]{2}", message = "must be two capital letters: KR")
                     String country) {
 
-        /// @throws ProblemException if the phone number or the post code is not valid
+        /// @throws ProblemException if the phone number or the postal code is not valid
         public Fulfilment delivery(@Nullable String note, Tariff tariff, String home, String path) {
             var to = country == null ? home : country;
             List<InvalidField> faults = new ArrayList<>();

@@ -82,9 +82,9 @@ class NewOrderService {
 
     /// Places the order, unless a request with the same idempotency key has placed one.
     ///
-    /// @param accepted the answer to store for a repeated request
-    /// @return the stored answer if this is a repeated request; null if the order was placed
-    /// @throws ProblemException if the order is refused
+    /// @param accepted the response to store for retries
+    /// @return the stored response if this is a retry; null if the order was placed
+    /// @throws ProblemException if the order is rejected
     @Nullable ResponseEntity<?> placeOnce(
             Caller caller,
             HttpServletRequest request,

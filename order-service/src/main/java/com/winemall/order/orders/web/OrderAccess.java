@@ -6,8 +6,8 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.web.Caller;
 import java.util.UUID;
 
-/// Reads an order for a request. An order that the caller may not see is answered with
-/// `ORDER_NOT_FOUND`, like one that does not exist, so the answer does not reveal which ids exist.
+/// Reads an order for a request. An order that the caller may not see gets `ORDER_NOT_FOUND`, like
+/// one that does not exist, so the response does not reveal which ids exist.
 public final class OrderAccess {
 
     private OrderAccess() {}

@@ -7,7 +7,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Role;
 import org.springframework.stereotype.Component;
 
-/// Knows the caller from the access token of the request.
+/// Identifies the caller by the access token of the request.
 @Component
 class TokenSeparationOfDuties implements SeparationOfDuties {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The answers follow the service's published description; they were not recorded from it.
+/// The responses follow the service's published description; they were not recorded from it.
 class JusoAddressClientTest {
 
     private static final String SEARCH = "GET /addrlink/addrLinkApi.do";

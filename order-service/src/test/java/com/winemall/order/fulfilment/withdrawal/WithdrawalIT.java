@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Customers give wine back after they got it.
+/// Customers return wine after they received it.
 @OrderServiceTest
 class WithdrawalIT {
 
@@ -288,7 +288,7 @@ class WithdrawalIT {
         return status;
     }
 
-    /// Answers the last adjustment. The audit of a later test would find one that is left open.
+    /// Replies to the last adjustment. The audit of a later test would find one that is left open.
     private void settleStock(OrderId order) {
         long total = shop.get(order).number("total");
         shop.saga.settleStock(

@@ -23,7 +23,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/// A program with an API key follows the orders.
+/// An integration with an API key reads the change feed.
 @OrderServiceTest
 class ChangedOrdersIT {
 

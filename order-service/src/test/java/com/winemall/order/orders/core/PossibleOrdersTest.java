@@ -183,8 +183,8 @@ class PossibleOrdersTest {
         return steps;
     }
 
-    /// What can happen next. Rules refuse what people ask at the wrong time; the saga and the
-    /// provider only answer what they were asked.
+    /// What can happen next. Rules reject requests in the wrong status; the saga and the provider
+    /// only respond to requests.
     private static List<Consumer<LockedOrder>> steps(StoredOrder it) {
         List<Consumer<LockedOrder>> steps = new ArrayList<>(requests(it));
         if (it.order.offlinePayment() == null) {

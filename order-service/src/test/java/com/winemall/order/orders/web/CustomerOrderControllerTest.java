@@ -14,7 +14,7 @@ import org.springframework.mock.web.MockHttpServletRequest;
 
 class CustomerOrderControllerTest {
 
-    /// Without what places orders: the refusal has to come before it.
+    /// Without what places orders: the rejection has to come before it.
     @ParameterizedTest
     @EnumSource(names = {"ORDER", "ACCESS"})
     void staff_cannot_order_for_a_customer_whose_age_is_not_checked(AdultsOnly adultCheck) {

@@ -22,7 +22,7 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
             Box before, OrderId id, List<OrderLine> units, List<OrderLine> byCustomer) {
         var member = before.member(id);
         if (member.basis().keepsNothing() && !units.isEmpty()) {
-            // An order that has ended still shows its lines, but has nothing to give up.
+            // An order that has ended still shows its lines, but has nothing to remove.
             return new BillChange(id, before, before, 0, 0);
         }
         var after = before.after(member.without(units, byCustomer));

@@ -103,7 +103,7 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
         return Math.min(tariff(kept()), cheapest - paid().mapToLong(BoxMember::price).sum());
     }
 
-    /// The delivery stays with the orders that have paid it. An increase is kept back from an order
+    /// The delivery stays with the orders that have paid it. An increase is withheld from an order
     /// whose wines have become cheaper.
     private Map<OrderId, Long> deliveryShares(long delivery) {
         Map<OrderId, Long> shares = new HashMap<>();
@@ -124,8 +124,8 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
         return member(first).basis().sent() ? units.deliveryAt(rate) : 0;
     }
 
-    /// Returns what is owed after the facts of one order have changed. The shop asks for no second
-    /// payment, and keeps back only the delivery that this change adds. What it has not collected
+    /// Returns what is owed after the facts of one order have changed. The shop requests no second
+    /// payment, and withholds only the delivery that this change adds. What it has not collected
     /// therefore neither lowers nor raises a later refund.
     public Box after(BoxMember changed) {
         long forWines =

@@ -68,7 +68,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
         return UnitTotals.of(item, facts, facts.kept());
     }
 
-    /// Returns what the customer would have after giving up fewer of the paid units.
+    /// Returns what the customer would have after removing fewer of the paid units.
     List<UnitTotals> alternatives() {
         return UnitTotals.combinations(bill.lines().stream().map(this::alternativesOf)).stream()
                 .map(it -> it.withCouponFrom(basis.promoCodeMinimum()))

@@ -8,6 +8,6 @@ package com.winemall.order.orders.core.billing;
 /// @param deliveryCostAdded the delivery cost added by falling below the free delivery threshold,
 ///   in minor units
 /// @param shortfall what ordering only the rest would cost beyond what is paid now. It is not part
-///   of the other amounts, because the shop asks for no second payment
+///   of the other amounts, because the shop requests no second payment
 public record Quote(
         long refund, long total, long discountLost, long deliveryCostAdded, long shortfall) {}

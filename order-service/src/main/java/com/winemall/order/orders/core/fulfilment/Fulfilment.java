@@ -70,7 +70,7 @@ public record Fulfilment(
             return town == null ? street() : street() + ", " + town;
         }
 
-        /// Returns the street, the town and the post code, in the order that the country uses.
+        /// Returns the street, the town and the postal code, in the order that the country uses.
         public String place() {
             return town == null || postalCode.isEmpty() || PostalCodes.followTheTownIn(country)
                     ? (lines() + " " + postalCode).strip()

@@ -18,7 +18,7 @@ public enum FulfilmentHold {
     IN_DOUBT,
 
     /// Bottles of the order were sold at the POS. The hold ends when bottles come in, or when this
-    /// or another paid order gives them up. The holds above take precedence.
+    /// or another paid order releases them. The holds above take precedence.
     SHORT,
 
     /// Staff have withdrawn an entry of money that had paid the order. The hold ends when the

@@ -2,10 +2,10 @@ package com.winemall.order.orders.core.fulfilment;
 
 import java.util.List;
 
-/// Knows where each country's address format puts the postcode.
+/// Defines where each country's address format puts the postcode.
 public final class PostalCodes {
 
-    /// The countries that write the code after the town. `address.ts` of the pages has this list,
+    /// The countries that write the code after the town. The frontend's `address.ts` has this list,
     /// too.
     private static final List<String> AFTER_TOWN =
             List.of(

@@ -27,7 +27,7 @@ public record Shipment(String carrier, List<Parcel> parcels) {
     }
 
     /// Returns whether this shipment has the same carrier as the other one, and all of its tracking
-    /// numbers. What the customer was told about the other shipment is then still true.
+    /// numbers. The notification about the other shipment is then still accurate.
     public boolean includes(Shipment other) {
         return carrier.equals(other.carrier)
                 && trackingNumbers().containsAll(other.trackingNumbers());

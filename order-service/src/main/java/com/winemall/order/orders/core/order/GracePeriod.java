@@ -36,8 +36,8 @@ public final class GracePeriod {
         return state.graceEndsAt;
     }
 
-    /// Returns the time from which online payments are refused. It includes the grace period before
-    /// the deadline has moved, so that a customer who returns in between can pay.
+    /// Returns the time from which online payments are rejected. It includes the grace period
+    /// before the deadline has moved, so that a customer who returns in between can pay.
     public Instant payableUntil() {
         var end = state.isAtProvider && isAvailable() ? deadline().plus(LENGTH) : state.graceEndsAt;
         return end != null && end.isAfter(deadline()) ? end : deadline();

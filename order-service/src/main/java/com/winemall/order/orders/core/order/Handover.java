@@ -63,8 +63,8 @@ public final class Handover {
         revision.edit().packedAt = isPacked ? revision.now() : null;
     }
 
-    /// Notes that a slip or a box from before now has too many units. That also holds for an order
-    /// on its way, in case its shipment is withdrawn.
+    /// Records that a slip or a box from before now has too many units. That also holds for a
+    /// shipped order, in case its shipment is withdrawn.
     @Internal
     public void markContentsChanged() {
         if (state.status.isInShop() || state.status == OrderStatus.SHIPPING) {
@@ -149,8 +149,8 @@ public final class Handover {
         }
     }
 
-    /// Returns the pick-up for which the customer can come now. An order that is paid at the
-    /// counter has one without being READY.
+    /// Returns the pick-up for which the customer can come now. An order that is paid at pick-up
+    /// has one without being READY.
     public @Nullable Pickup openPickup() {
         if (state.status == OrderStatus.READY) {
             return state.pickup;

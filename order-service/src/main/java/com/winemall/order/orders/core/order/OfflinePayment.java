@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The ledger of an order paid offline, at pick-up or by bank transfer (ADR 87).
 ///
 /// @param choices how many times the customer has chosen a different method or store
-/// @param keptUntil the deadline that the first choice has asked for
+/// @param keptUntil the deadline that the first choice has requested
 /// @param pendingPickup the pick-up that holds the code, until the order is ready or collected
 /// @param used how much of the money counts as the order's payment, in minor units
 public record OfflinePayment(
@@ -32,7 +32,7 @@ public record OfflinePayment(
         entries = List.copyOf(entries);
     }
 
-    /// Returns what staff have received and not given back as a surplus, in minor units.
+    /// Returns what staff have received and not repaid as a surplus, in minor units.
     public long received() {
         return entries.stream().mapToLong(MoneyEntry::effect).sum();
     }

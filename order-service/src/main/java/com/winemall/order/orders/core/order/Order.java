@@ -233,8 +233,8 @@ public final class Order {
         move(OrderTransition.CAPTURE_PAYMENT, null);
     }
 
-    /// Moves the payment deadline. It also moves while a payment is under way, so that the customer
-    /// has the extra time if that payment fails.
+    /// Moves the payment deadline. It also moves while a payment is in progress, so that the
+    /// customer has the extra time if that payment fails.
     @Internal
     public void extend(Instant deadline) {
         revision.edit().paymentDueAt = deadline;
@@ -329,7 +329,8 @@ public final class Order {
         return statusBefore;
     }
 
-    /// Returns whether the saga refused the order, so that the customer was never asked to pay it.
+    /// Returns whether the saga rejected the order, so that the customer never got a payment
+    /// request.
     public boolean wasRefused() {
         return state.status.isEnded() && state.paymentDueAt == null && state.cancellation == null;
     }

@@ -76,7 +76,7 @@ public final class OrderRevision {
         return isChanged;
     }
 
-    /// Returns whether waiting requests and open pages have to be notified.
+    /// Returns whether waiting requests and connected clients have to be notified.
     public boolean isAnnounced() {
         return isAnnounced;
     }
@@ -88,7 +88,7 @@ public final class OrderRevision {
         TRANSIENT,
         /// Keeps the timestamp, because the audit skips recently changed orders.
         BY_AUDIT,
-        /// The order is only stored, because no page and no other service waits for the change.
+        /// The order is only stored, because no client and no other service waits for the change.
         INTERNAL
     }
 }

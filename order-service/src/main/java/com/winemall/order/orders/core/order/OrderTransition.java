@@ -44,7 +44,7 @@ enum OrderTransition {
     UNDO_DELIVERY(from(DELIVERED), SHIPPING),
     UNDO_READY(from(READY), PREPARING),
 
-    // This service ends the order, and then asks the saga to compensate.
+    // This service ends the order, and then requests compensation from the saga.
     TIME_OUT(from(NOTPAYED, PAYING), TIMEOUT),
     CANCEL(from(PENDING, BACKORDERED, NOTPAYED, PAYING, PREPARING, READY), CANCELLED),
 

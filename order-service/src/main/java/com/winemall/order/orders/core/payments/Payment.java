@@ -271,8 +271,8 @@ public record Payment(
         return withNextCall(attempt, null, 0, null, now);
     }
 
-    /// Records that the provider refused to refund the earlier online attempt. The retry uses a new
-    /// name and backs off.
+    /// Records that the provider rejected the refund of the earlier online attempt. The retry uses a
+    /// new name and backs off.
     public Payment refundRefused(Duration delay, String reason, Instant now) {
         var due = now.plus(delay.multipliedBy(attempt - 1L));
         return withNextCall(attempt + 1, due, failures + 1, reason, now);

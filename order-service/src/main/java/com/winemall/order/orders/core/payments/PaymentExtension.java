@@ -8,7 +8,7 @@ import java.time.Instant;
 ///
 /// @param number the request's sequence number, starting at 1
 /// @param granted how many requests of this order were granted
-/// @param paymentDueAt the deadline it asks for
+/// @param paymentDueAt the requested deadline
 public record PaymentExtension(
         OrderId orderId, int number, int granted, Status status, Instant paymentDueAt) {
 

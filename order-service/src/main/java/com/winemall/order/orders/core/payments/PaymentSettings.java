@@ -6,8 +6,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// @param chargeMin the smallest amount that the provider can charge, in minor units
-/// @param refundRetryDelay the retry delay after a refused refund; multiplied by six after the next
-///   refusal
+/// @param refundRetryDelay the retry delay after a rejected refund; multiplied by six after the
+///   next rejection
 @ConfigurationProperties("winemall.payments")
 public record PaymentSettings(
         @DefaultValue("100") long chargeMin, @DefaultValue("10m") Duration refundRetryDelay) {

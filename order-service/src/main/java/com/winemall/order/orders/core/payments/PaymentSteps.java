@@ -62,7 +62,7 @@ public record PaymentSteps(
     }
 
     /// Checks whether the order is paid although this attempt was declined. An earlier attempt may
-    /// have succeeded after this service gave up on it, and the provider then declines any further
+    /// have succeeded after this service abandoned it, and the provider then declines any further
     /// payment for the order.
     private Authorization declinedUnlessPaid(Charge charge, Declined declined) {
         return switch (provider.find(charge)) {

@@ -72,7 +72,7 @@ public interface PaymentProvider {
     LedgerPage ledger(Instant from, Instant until, @Nullable String cursor);
 
     /// Verifies a webhook, and returns which payment it is about. The caller does not rely on the
-    /// state in the webhook, but asks the provider for it.
+    /// state in the webhook, but fetches it from the provider.
     ///
     /// @param headers the request headers, with lower-case names
     Notice read(Map<String, String> headers, byte[] body);
@@ -145,7 +145,7 @@ public interface PaymentProvider {
     /// @param reference the provider's own id of the payment
     record Charged(@Nullable String reference) implements Authorization {}
 
-    /// The provider declined the card, and has said that it took no money.
+    /// The provider declined the card, and confirmed that it took no money.
     record Declined(String reason) implements Authorization {}
 
     /// The provider took money that does not count for the order, because the amount or the
@@ -197,7 +197,7 @@ public interface PaymentProvider {
     /// The payment is disputed, so a refund and a chargeback could pay the customer twice.
     record Disputed() implements RefundAnswer {}
 
-    /// The provider was not asked, because the order is in doubt.
+    /// No request was sent to the provider, because the order is in doubt.
     record InDoubt() implements RefundAnswer {}
 
     /// The payment was charged back.
@@ -205,7 +205,7 @@ public interface PaymentProvider {
 
     /// The provider's state of an intent.
     ///
-    /// @param attempt the last authorisation attempt that it received; 0 if it does not say
+    /// @param attempt the last authorisation attempt that it received; 0 if it does not report one
     /// @param reference the provider's own id of the payment
     /// @param refunded the refunded part of the captured amount, in minor units
     /// @param refunds the refund results, keyed by request name
@@ -236,7 +236,7 @@ public interface PaymentProvider {
                         new Rejected(
                                 mode.test()
                                         ? "this shop takes no test payments"
-                                        : "this shop is being tried out, and takes test payments only"));
+                                        : "this shop is in trial mode, and takes test payments only"));
             }
             boolean isOurs = mode.equals(expected) && amount == charge.amount();
             if (money == Money.AUTHORIZED) {

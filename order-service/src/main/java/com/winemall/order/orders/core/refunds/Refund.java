@@ -151,8 +151,8 @@ public record Refund(
                 .findFirst();
     }
 
-    /// Creates the request to the provider. It asks for no more than the payment has left, because
-    /// staff may have refunded a part in the provider's dashboard.
+    /// Creates the request to the provider. It requests no more than the refundable balance,
+    /// because staff may have refunded a part in the provider's dashboard.
     RefundRequest request(Intent intent) {
         long left = intent.amount() - intent.refunded();
         return new RefundRequest(name(attempt), Math.min(amount, left), left);

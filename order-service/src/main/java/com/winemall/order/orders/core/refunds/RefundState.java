@@ -2,10 +2,10 @@ package com.winemall.order.orders.core.refunds;
 
 /// The state of a refund.
 public enum RefundState {
-    /// The refund still has to be requested: the provider has not responded yet, or refused an
+    /// The refund still has to be requested: the provider has not responded yet, or rejected an
     /// earlier attempt.
     REQUESTED,
-    /// The provider has accepted it, and the money is on its way.
+    /// The provider has accepted it, and the money is in transit.
     ACCEPTED,
     /// The refund waits until a dispute of the payment is decided, or until its order is no longer
     /// in doubt.
@@ -14,7 +14,7 @@ public enum RefundState {
     FAILED,
     /// The order was paid at pick-up or by transfer, so staff have to pay the refund.
     DUE,
-    /// The provider has confirmed it. The customer's bank can still send it back.
+    /// The provider has confirmed it. The customer's bank can still reject it.
     REFUNDED,
     /// Staff have paid it in another way.
     SETTLED,

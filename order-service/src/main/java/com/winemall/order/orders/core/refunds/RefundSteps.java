@@ -63,7 +63,7 @@ public record RefundSteps(
     /// The provider's record may include a refund requested concurrently with the lookup. That race
     /// should not alert staff, so the step is retried.
     ///
-    /// @param before the order's refunds before the provider was asked
+    /// @param before the order's refunds before the provider lookup
     /// @return empty if the shop's refunds explain all that the provider has refunded
     private static Optional<RefundAnswer> unexplainedMoney(
             Refund refund,

@@ -135,11 +135,11 @@ public record Withdrawal(
         /// Staff do not have the bottles yet, and have not refunded them.
         REQUESTED,
         REFUNDED,
-        /// The customer keeps the bottles, or they could not be taken back.
+        /// The customer keeps the bottles, or they could not be accepted.
         ENDED
     }
 
-    /// What staff record when bottles have come back.
+    /// What staff record when they receive returned bottles.
     ///
     /// @param quantity the units received; null for all units of the return
     /// @param deduction the amount withheld from the refund, in minor units

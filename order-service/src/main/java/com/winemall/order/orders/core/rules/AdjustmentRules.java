@@ -106,7 +106,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         }
         if (wanted.besideWithdrawals() && !split.keeps(withdrawals().announced())) {
             return new Outcome.TooMuch(
-                    "The order does not have that many bottles besides those that are being given back");
+                    "The order does not have that many bottles besides those that are being returned");
         }
         long rest = Objects.requireNonNull(captured()).rest();
         if (wanted.amount() != null && wanted.amount() > rest) {

@@ -221,7 +221,7 @@ public record BoxRules(Order order, OrderBatch batch) {
     }
 
     /// The others have this order's status, address and shipment, so a step that this order can
-    /// take is possible for them, too. The exception is one that was refunded on its way, and keeps
+    /// take is possible for them, too. The exception is one that was refunded in transit, and keeps
     /// its old numbers.
     private Outcome forAll(List<Order> others, Function<ShippingRules, Outcome> step) {
         var outcome = step.apply(new ShippingRules(order, batch));

@@ -18,12 +18,13 @@ import java.util.Objects;
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 record CorrectionRules(Order order, OrderBatch batch) {
 
-    /// The customer was told that the order is paid, and has to read the correction first.
+    /// The customer was notified that the order is paid, and has to read the correction first.
     private static final Duration TIME_TO_PAY_MIN = Duration.ofDays(1);
 
     /// Called when the order's recorded payments or refunds change.
     ///
-    /// @return whether the order was reopened, in which case its customer has to be asked to pay
+    /// @return whether the order was reopened, in which case its customer needs a new payment
+    ///   request
     boolean followMoney() {
         if (lacksMoney() && canBeReopened()) {
             reopen();
@@ -50,7 +51,8 @@ record CorrectionRules(Order order, OrderBatch batch) {
         return payment != null && payment.isOffline() && payment.capturedAt() != null;
     }
 
-    /// Each of these obstacles lasts, so an order whose sale was corrected is never reopened.
+    /// Each of these conditions is permanent, so an order whose sale was corrected is never
+    /// reopened.
     private boolean canBeReopened() {
         return order.status().isInShop()
                 && order.handover().withdrawnNumbers().isEmpty()

@@ -78,7 +78,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             return false;
         }
         var extensions = new ExtensionRules(order, batch);
-        // Staff may have recorded the transfer while the reply was on its way.
+        // Staff may have recorded the transfer while the reply was in flight.
         if (order.offline().isCovered() && extensions.latestDeadline().isAfter(batch.now)) {
             extensions.grantAtLeast(extensions.latestDeadline());
             return true;
@@ -196,7 +196,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             return;
         }
         order.handover().makeReady(pickup().until(later));
-        // A store that was removed from the settings has no name or hours to tell.
+        // A store that was removed from the settings has no name or hours for the email.
         batch.settings
                 .fulfilment()
                 .store(pickup().storeId())

@@ -75,7 +75,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
                 : Objects.requireNonNull(order.paymentDueAt());
     }
 
-    /// Returns whether product-service has refused to hold the stock until this deadline.
+    /// Returns whether product-service has rejected a stock hold until this deadline.
     boolean wasRefused(Instant deadline) {
         var last = batch.extensions.find(order);
         return last != null

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public record FulfilmentRules(Order order, OrderBatch batch) {
 
     /// Sets pick-up or delivery after the order was placed. Orders of sales, and orders that waited
-    /// on a waitlist, begin without a checkout. The choice is refused while a payment is under way,
-    /// because it may change the amount.
+    /// on a waitlist, begin without a checkout. The choice is rejected while a payment is in
+    /// progress, because it may change the amount.
     public Outcome choose(Fulfilment wanted) {
         // A free order skips the payment, which would have required the address first.
         if (order.status() == OrderStatus.PREPARING && settings().lacksAddress(order)) {
@@ -148,7 +148,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.handover().packedAt() != null) {
             return new Outcome.Packed();
         }
-        // If its payment were corrected, the order would again await money at the counter.
+        // If its payment were corrected, the order would again await payment at pick-up.
         if (order.offline().paysAtPickup() && wanted.type() == Fulfilment.Type.DELIVERY) {
             return new Outcome.NotForDelivery(order);
         }
@@ -164,7 +164,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
     /// Returns whether the order can go to this address at the price that it has. An unpaid order
     /// changes its zone through [#choose], which prices it again. If staff move a paid box to a
-    /// dearer zone, the shop bears the difference.
+    /// more expensive zone, the shop bears the difference.
     private boolean keepsItsPrice(Fulfilment wanted, boolean byStaff) {
         if (settings().rateTo(wanted).equals(settings().rateTo(order.fulfilment()))) {
             return true;
@@ -214,7 +214,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
         record OnHold(FulfilmentHold hold) implements Outcome {}
 
-        /// A database has lost data, and no audit has found out yet which orders that concerns.
+        /// A database has lost data, and no audit has identified the affected orders yet.
         record ShippingStopped() implements Outcome {}
 
         /// Without the delivery cost, the total would be less than the provider can charge.

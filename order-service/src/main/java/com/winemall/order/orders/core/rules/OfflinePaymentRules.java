@@ -42,7 +42,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// The limit for an entry that pays the order, so that small entries cannot crowd it out.
     private static final int PAYING_ENTRIES_MAX = 2 * ENTRIES_MAX;
 
-    /// Completes the checkout, and asks product-service to hold the stock for longer. Only the
+    /// Completes the checkout, and requests a longer stock hold from product-service. Only the
     /// first choice moves the deadline.
     ///
     /// @return why the method cannot be chosen, in which case the order has not changed
@@ -160,7 +160,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Records an entry in any order status, because the money has already moved. Idempotent by
-    /// entry ID. A repayment is refused while the bank may have reversed the money, like a refund.
+    /// entry ID. A repayment is rejected while the bank may have reversed the money, like a refund.
     ///
     /// @param acceptDifference whether staff accept an amount that differs from the outstanding
     ///   balance
@@ -199,8 +199,8 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         return account.entries().size() < (pays ? PAYING_ENTRIES_MAX : ENTRIES_MAX);
     }
 
-    /// Records the money of a customer at the counter, unless something would prevent the
-    /// hand-over. [PickupRules#collect] follows when the saga has committed the stock.
+    /// Records a customer's payment at pick-up, unless something would prevent the hand-over.
+    /// [PickupRules#collect] follows when the saga has committed the stock.
     public Outcome payAtPickup(String code, NewEntry entry) {
         if (order.offlinePayment() == null) {
             return new Outcome.NoOfflinePayment();
@@ -212,8 +212,8 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         return obstacle == null ? record(entry, false) : obstacle;
     }
 
-    /// Withdraws an entry that was a mistake. [CorrectionRules] takes back a payment that then
-    /// lacks money.
+    /// Withdraws an entry that was a mistake. [CorrectionRules] reverses a payment that is then
+    /// incomplete.
     public Outcome withdraw(UUID id, String by) {
         var entry = order.offlinePayment() == null ? null : account().entry(id).orElse(null);
         if (entry == null) {
@@ -343,7 +343,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     }
 
     /// @param within the merchant's time to pay with this method
-    /// @param code the pick-up code that the customer shows at the counter
+    /// @param code the pick-up code that the customer shows in the store
     /// @param wanted the chosen pick-up or delivery; null keeps the current one
     /// @param shownTotal the most that the customer agrees to, in minor units; null accepts any
     ///   total
@@ -358,7 +358,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
 
     /// @param id the client-generated entry ID, which makes retries idempotent
     /// @param by the name of the member of staff
-    /// @param bookedOn the bank's booking date; null for an entry that staff have typed
+    /// @param bookedOn the bank's booking date; null for an entry that staff entered manually
     public record NewEntry(
             UUID id,
             MoneyEntry.Kind kind,

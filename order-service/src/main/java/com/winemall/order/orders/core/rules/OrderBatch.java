@@ -224,7 +224,8 @@ public final class OrderBatch {
         return orders.values().stream().filter(it -> it.revision().isChanged()).toList();
     }
 
-    /// Returns the changed orders about which waiting requests and open pages must be notified.
+    /// Returns the changed orders about which waiting requests and connected clients must be
+    /// notified.
     public List<Order> visiblyChangedOrders() {
         return orders.values().stream().filter(it -> it.revision().isAnnounced()).toList();
     }

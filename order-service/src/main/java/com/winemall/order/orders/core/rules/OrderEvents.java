@@ -69,8 +69,8 @@ final class OrderEvents {
                 Objects.equals(line.itemId(), order.saleId()) ? null : line.itemId());
     }
 
-    /// Asks the saga to compensate an ended order. A reopened order's saga no longer has a
-    /// deadline, so it gets a cancellation request.
+    /// Requests compensation of an ended order. A reopened order's saga no longer has a deadline,
+    /// so it gets a cancellation request.
     static OrderEvent ended(Order order, @Nullable String note) {
         var kept = order.cancellation();
         return order.status() == OrderStatus.TIMEOUT && !order.offline().isReopened()
@@ -218,7 +218,7 @@ final class OrderEvents {
                 .toList();
     }
 
-    /// @param wasConfirmed whether the customer had already been told that the refund was made
+    /// @param wasConfirmed whether the customer had already been notified that the refund was made
     static OrderEvent refundFailed(Order order, Refund refund, boolean wasConfirmed) {
         return new OrderEvent.RefundFailed(
                 order.id(),
@@ -259,7 +259,7 @@ final class OrderEvents {
                 store == null ? null : store.address());
     }
 
-    /// @param corrected whether the customer was told another carrier or number before
+    /// @param corrected whether the customer was notified of another carrier or number before
     static OrderEvent shipped(Order order, Shipment shipment, boolean corrected) {
         return new OrderShipped(
                 order.id(),

@@ -90,7 +90,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Records that the customer is opening the provider's payment window. The payment is in
-    /// progress from now on, although this service only learns its result.
+    /// progress from now on, although this service only receives its result.
     public void windowOpened() {
         if (refusal(order, batch.settings.fulfilment(), batch.now).isEmpty()) {
             order.grace().setAtProvider(true);
@@ -129,12 +129,12 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 : Optional.of(attempt(token));
     }
 
-    /// Like [#start(PaymentToken)], but changes nothing if [#totalRose] refuses.
+    /// Like [#start(PaymentToken)], but changes nothing if [#totalRose] rejects it.
     public Optional<Payment> start(PaymentToken token, @Nullable Long shownTotal) {
         return totalRose(order, shownTotal).isPresent() ? Optional.empty() : start(token);
     }
 
-    /// Refuses to charge more than the customer was shown. An added order's total can rise without
+    /// Rejects a charge above what the customer was shown. An added order's total can rise without
     /// any action by the customer (ADR 60).
     public static Optional<Refusal> totalRose(Order order, @Nullable Long shownTotal) {
         return shownTotal != null && order.total() > shownTotal

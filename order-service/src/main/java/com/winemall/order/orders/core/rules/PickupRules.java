@@ -50,8 +50,8 @@ public record PickupRules(Order order, OrderBatch batch) {
         return done(OrderEvents.ready(order, store, false));
     }
 
-    /// Tells the customer the new address, if the order is still to be collected in this store. A
-    /// PENDING order may have no saga yet, and its contract will name the new address.
+    /// Notifies the customer of the new address, if the order is still to be collected in this
+    /// store. A PENDING order may have no saga yet, and its contract will name the new address.
     public void storeMoved(PickupStore store) {
         var status = order.status();
         boolean isWaiting = status != OrderStatus.PENDING && !status.isEnded() && !status.hasLeft();

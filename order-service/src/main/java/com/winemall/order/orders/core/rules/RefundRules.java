@@ -67,7 +67,7 @@ public record RefundRules(Order order, OrderBatch batch) {
     /// settled, because the provider may still pay any other. No refund can be settled while a
     /// dispute is open.
     ///
-    /// @param words the note that tells the customer how it was paid
+    /// @param words the note for the customer about how it was paid
     /// @param by the name of the member of staff
     /// @return empty if it cannot be settled
     public Optional<Refund> settle(UUID id, String words, String by) {
@@ -109,7 +109,7 @@ public record RefundRules(Order order, OrderBatch batch) {
                         batch.publish(
                                 OrderEvents.refundFailed(
                                         order, after, before.state() == RefundState.REFUNDED));
-                // After a chargeback the bank tells the customer.
+                // After a chargeback the bank notifies the customer.
                 case REQUESTED, ACCEPTED, HELD, DUE, SET_OFF, CHARGED_BACK -> {}
             }
         }
@@ -137,7 +137,7 @@ public record RefundRules(Order order, OrderBatch batch) {
     }
 
     /// Returns whether the order's refunds return all of its money, including those that are still
-    /// under way.
+    /// in progress.
     boolean isNothingKept() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         return (payment.status() == PaymentStatus.RETURNED && order.billing().keptForBox() == 0)

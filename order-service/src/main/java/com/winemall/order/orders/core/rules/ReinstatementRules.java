@@ -120,7 +120,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                 : new Outcome.NotPossible(order, "The order was reinstated before");
     }
 
-    /// Staff can try again with a new order that the saga has refused.
+    /// Staff can try again with a new order that the saga has rejected.
     private @Nullable String whyNot() {
         if (order.offlinePayment() == null
                 || !(order.status() == OrderStatus.TIMEOUT || order.wasRefused())) {
@@ -128,17 +128,17 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
         }
         var endedAt = Objects.requireNonNullElse(order.paymentDueAt(), order.placedAt());
         if (batch.now.isAfter(endedAt.plus(LATE_MAX))) {
-            return "The order has lapsed more than %d days ago".formatted(LATE_MAX.toDays());
+            return "The order lapsed more than %d days ago".formatted(LATE_MAX.toDays());
         }
         if (order.dueAt() != null) {
-            return "Its bottles and its coupon are not back yet. Try again in a moment";
+            return "Its bottles and its coupon are not released yet. Try again in a moment";
         }
         return order.storedHold() != null || order.isInDoubt()
                 ? "The order is on hold for a review or a finding of the audit"
                 : null;
     }
 
-    /// Returns null if the coupon gave no discount, or has just been refused.
+    /// Returns null if the coupon gave no discount, or has just been rejected.
     private @Nullable PromoCode coupon() {
         boolean counts =
                 order.wasRefused()

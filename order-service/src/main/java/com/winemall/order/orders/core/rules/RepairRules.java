@@ -69,7 +69,7 @@ public record RepairRules(Order order, OrderBatch batch) {
 
     /// Keeps this as a paid order. No money moves.
     ///
-    /// @param refunded the units that the stock has taken back for an unrecorded refund
+    /// @param refunded the units that product-service has released for an unrecorded refund
     /// @param restocked whether these are for sale again
     /// @return false if that is not possible; nothing has changed then
     public boolean keep(@Nullable Intent intent, List<OrderLine> refunded, boolean restocked) {

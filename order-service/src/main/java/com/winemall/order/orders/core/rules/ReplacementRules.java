@@ -46,7 +46,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
         if (split == null) {
             return new Outcome.NotPossible(
                     order,
-                    "The order does not have that many bottles that are neither being given back nor being replaced");
+                    "The order does not have that many bottles that are neither being returned nor being replaced");
         }
         for (var line : split.removedUnits()) {
             var units = unclaimed.get(line.productId());

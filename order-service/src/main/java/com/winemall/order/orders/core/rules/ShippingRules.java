@@ -17,8 +17,8 @@ import java.util.Objects;
 /// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record ShippingRules(Order order, OrderBatch batch) {
 
-    /// Records that the box has what the order says, and makes the address final, so that its label
-    /// can be printed. An order without an address can only be packed to confirm changed contents.
+    /// Records that the box matches the order, and makes the address final, so that its label can
+    /// be printed. An order without an address can only be packed to confirm changed contents.
     public Outcome pack() {
         if (order.status().isInShop()
                 && order.hold() == null
@@ -56,7 +56,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         return new Outcome.Done(order);
     }
 
-    /// Records the shipment. If the order is already on its way, this corrects the carrier and the
+    /// Records the shipment. If the order is already shipped, this corrects the carrier and the
     /// tracking numbers, or adds parcels.
     public Outcome ship(Shipment shipment) {
         if (!canBeSent()) {

@@ -48,7 +48,7 @@ record TimeoutRules(Order order, OrderBatch batch) {
             case TIMEOUT, CANCELLED -> repeat(OrderEvents.ended(order, null));
             case PREPARING, SHIPPING, DELIVERED, COLLECTED, STOCK_OUT ->
                     throw new IllegalStateException(
-                            order.id() + " awaits no answer in status " + order.status());
+                            order.id() + " awaits no reply in status " + order.status());
         }
     }
 

@@ -29,7 +29,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     public Outcome request(ProductId product, int quantity, WithdrawalReason reason) {
         if (order.replaces() != null) {
             return new Outcome.NotPossible(
-                    "This order is a replacement. Give the wine back under the order that it replaces");
+                    "This order is a replacement. Return the wine under the order that it replaces");
         }
         var period =
                 WithdrawalPeriod.of(
@@ -38,7 +38,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
             return new Outcome.NotPossible(
                     period.end() == null
                             ? "The order is " + order.status()
-                            : "Wine of this order could be given back until " + period.end());
+                            : "Wine of this order could be returned until " + period.end());
         }
         var line =
                 order.lines().stream()
@@ -84,9 +84,9 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         }
         if (quantity > withdrawal.quantity()) {
             return new Outcome.NotPossible(
-                    "Only " + withdrawal.quantity() + " were announced in this request");
+                    "Only " + withdrawal.quantity() + " are in this return request");
         }
-        // Staff have withdrawn the order's shipment since the customer announced the return.
+        // Staff have withdrawn the order's shipment since the customer requested the return.
         if (!order.status().hasLeft()) {
             return new Outcome.NotPossible("The order has not left the shop");
         }
@@ -108,7 +108,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                                 .refunded(false, receipt.deduction(), batch.now));
     }
 
-    /// @return why the receipt is refused
+    /// @return why the receipt is rejected
     private Optional<String> restock(OrderLine units, Receipt receipt) {
         if (receipt.deduction() > 0) {
             return Optional.of(
@@ -120,7 +120,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return Optional.empty();
     }
 
-    /// @return why the receipt is refused
+    /// @return why the receipt is rejected
     private Optional<String> refund(OrderLine units, WithdrawalReason reason, Receipt receipt) {
         return switch (new AdjustmentRules(order, batch).refundReturned(units, reason, receipt)) {
             case AdjustOrder.Outcome.Adjusted _, AdjustOrder.Outcome.Settled _ -> Optional.empty();
@@ -134,7 +134,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return endAndTell(get(id), false, null);
     }
 
-    /// Ends a request without a refund, because staff cannot take the bottles back.
+    /// Ends a request without a refund, because staff do not accept the return.
     ///
     /// @param message the reason, for the customer
     public Outcome refuse(UUID id, @Nullable String message) {
@@ -200,7 +200,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                 .sum();
     }
 
-    /// Records that announced units were refunded in another way than by their receipt.
+    /// Records that requested units were refunded in another way than by their receipt.
     ///
     /// @param parts the result of [#announcedAmong]
     /// @param found the reason that staff have found; null keeps the customer's

@@ -612,7 +612,7 @@ class OfflinePaymentRulesTest {
         var late = entry(Kind.RECEIVED, TOTAL);
         assertThat(whyNotReinstated(late)).startsWith("Only an order that has lapsed");
         stored.due();
-        assertThat(whyNotReinstated(late)).contains("not back yet");
+        assertThat(whyNotReinstated(late)).contains("not released yet");
         stored.after(StoredOrder.canceled(5, CancelReason.PAYMENT_TIMEOUT));
 
         assertThat(reinstate(entry(Kind.RECEIVED, TOTAL - 1), 2)).isInstanceOf(NotPossible.class);

@@ -155,7 +155,7 @@ class WithdrawalRulesTest {
         assertThat(late)
                 .isEqualTo(
                         new Outcome.NotPossible(
-                                "Wine of this order could be given back until 2026-03-11T00:00:00Z"));
+                                "Wine of this order could be returned until 2026-03-11T00:00:00Z"));
     }
 
     @Test
