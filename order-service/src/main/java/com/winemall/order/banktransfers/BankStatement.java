@@ -33,7 +33,7 @@ final class BankStatement {
         debits++;
     }
 
-    /// A pending credit may still be refused. It comes again once the bank has booked it.
+    /// A pending credit may still be rejected. It comes again once the bank has booked it.
     void skipPending() {
         pending++;
     }
@@ -48,7 +48,8 @@ final class BankStatement {
         addCounts(other);
     }
 
-    /// Adds a report that may repeat transfers. Each known transfer stands for one of its items.
+    /// Adds a report that may repeat transfers. Each transfer that is already present stands for
+    /// one of its items.
     void addOverlapping(BankStatement report) {
         Map<Item, Integer> known = new HashMap<>();
         items.forEach(it -> known.merge(it, 1, Integer::sum));
@@ -100,13 +101,12 @@ final class BankStatement {
                 : OptionalLong.of(units.longValueExact());
     }
 
-    /// @param account the merchant's account that the money went to; empty if the file does not
-    ///   tell
+    /// @param account the merchant's account that the money went to; empty if the file has none
     record Item(StatementLine line, Kind kind, String account) {}
 
     enum Kind {
         CREDIT,
-        /// The bank has taken a credit back, or a payment of the merchant has come back.
+        /// The bank has reversed a credit, or a payment of the merchant has come back.
         REVERSAL,
         /// Several transfers whose single amounts are missing, or do not add up to their entry.
         BATCH

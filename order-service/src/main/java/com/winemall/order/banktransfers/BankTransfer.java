@@ -93,7 +93,7 @@ record BankTransfer(
         return match == null ? State.UNMATCHED : State.MATCHED;
     }
 
-    /// Returns whether this is a reversal that may have taken the credit back.
+    /// Returns whether this is a reversal that may apply to the credit.
     boolean mayReverse(BankTransfer credit) {
         boolean bothNameOrders = !orderNumbers.isEmpty() && !credit.orderNumbers.isEmpty();
         return obstacle == Obstacle.REVERSAL
@@ -118,7 +118,7 @@ record BankTransfer(
         return with(null, customerId, null);
     }
 
-    /// Returns this transfer with what another file tells about it. Its text never changes.
+    /// Returns this transfer with its details from another file. Its text never changes.
     ///
     /// @param isOnShopAccount whether that file names the account that the settings have now
     BankTransfer seenAgain(BankTransfer again, boolean isOnShopAccount) {
@@ -227,7 +227,7 @@ record BankTransfer(
         DISMISSED
     }
 
-    /// The surest way comes first.
+    /// The most reliable match comes first.
     enum MatchedBy {
         REFERENCE,
         ORDER_NUMBER,

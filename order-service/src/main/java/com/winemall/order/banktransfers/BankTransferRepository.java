@@ -150,7 +150,8 @@ class BankTransferRepository implements RetentionPolicyProvider {
                 reversals.stream().map(BankTransfer::wholeAmount).toList());
     }
 
-    /// Open transfers come in their turn, and of the others the one that was decided last is first.
+    /// Open transfers come in processing order, and of the others the one that was decided last is
+    /// first.
     List<BankTransfer> page(Set<State> states, long offset, int size) {
         return jdbc.sql(
                         SELECT
@@ -186,7 +187,8 @@ class BankTransferRepository implements RetentionPolicyProvider {
                 RetentionPolicy.removedBy((_, _, _) -> eraseFormerCustomers(), Duration.ZERO));
     }
 
-    /// This looks at all rows, because a transfer can also be uploaded after its customer has left.
+    /// This scans all rows, because a transfer can also be uploaded after its customer's account
+    /// was deleted.
     private int eraseFormerCustomers() {
         var named =
                 jdbc.sql(

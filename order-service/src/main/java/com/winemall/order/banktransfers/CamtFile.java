@@ -38,7 +38,7 @@ final class CamtFile {
     private static final Set<String> WORKBOOK_PARTS = Set.of("[Content_Types].xml", "mimetype");
 
     /// The start of a document, after any byte order mark of UTF-8. Some banks export a table in
-    /// HTML or in Excel's XML, which the reader of spreadsheets refuses with better advice.
+    /// HTML or in Excel's XML, which the reader of spreadsheets rejects with better advice.
     private static final Pattern XML =
             Pattern.compile("(?is)(?!.*(?:<html|<table|<workbook))(?:\\xEF\\xBB\\xBF)?\\s*<.*");
 

@@ -35,7 +35,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Records transfers as money, or dismisses them. A transfer and its order's entry are stored in
-/// one transaction, so it is counted once whatever is repeated or killed.
+/// one transaction, so it is counted once despite retries and crashes.
 @Component
 class DecideTransfersHandler {
 
@@ -69,7 +69,7 @@ class DecideTransfersHandler {
         this.clock = clock;
     }
 
-    /// Records transfers for the orders to which they are matched. One that is refused does not
+    /// Records transfers for the orders to which they are matched. One that is rejected does not
     /// stop the others.
     ///
     /// @return the result for the id of each transfer that exists
@@ -172,7 +172,7 @@ class DecideTransfersHandler {
 
     /// Guards a step that keeps a transfer from the order to which it is matched. That order may
     /// then lapse, so the step is a decision about its sale. And a reversal must not be hidden by
-    /// the customer whose money it has taken back.
+    /// the customer whose payment it has reversed.
     private TransferResult takingFromItsOrder(
             BankTransfer transfer, Caller caller, Supplier<TransferResult> step) {
         var match = transfer.match();

@@ -19,7 +19,7 @@ final class DuplicateTransferFinder {
 
     private DuplicateTransferFinder() {}
 
-    /// Returns the stored transfer for the id of each uploaded one that is known. Of a split
+    /// Returns the stored transfer for the id of each uploaded one that is a duplicate. Of a split
     /// transfer, this is the first part.
     static Map<UUID, BankTransfer> among(List<BankTransfer> uploaded, List<BankTransfer> stored) {
         Map<UUID, BankTransfer> known = new HashMap<>();

@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Finds the recorded payments that reversals may have taken back. Where several fit, it returns
-/// them all, because staff can release a hold but cannot recall a parcel.
+/// Finds the recorded payments that reversals may apply to. Where several fit, it returns them all,
+/// because staff can release a hold but cannot recall a parcel.
 @Component
 class ReversedEntryFinder {
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param amount the amount in minor units of its currency; negative for a reversed credit
 /// @param payer the payer's name; empty if the statement has none
 /// @param remittance the reference and all other texts of the transfer
-/// @param bankReference what the bank calls this booking, if the statement tells
+/// @param bankReference what the bank calls this booking, if the statement has it
 record StatementLine(
         LocalDate bookedOn,
         @Nullable LocalTime bookedAt,

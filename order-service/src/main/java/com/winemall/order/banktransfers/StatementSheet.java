@@ -281,7 +281,7 @@ final class StatementSheet {
     }
 
     /// Returns the minor units, which are negative in the column of debits. Of that column only a
-    /// reversal has to be readable, so that no other debit can refuse the file.
+    /// reversal has to be readable, so that no other debit can reject the file.
     private OptionalLong amountOf(MappedFile.Row row) {
         var currency = currencyOf(row).orElse(usualCurrency);
         var debit = values.amount(row.get(DEBIT_AMOUNT), currency);

@@ -188,8 +188,8 @@ class UploadStatementHandler {
                 upload);
     }
 
-    /// Orders are locked before transfers, but only the transfers tell which orders to hold. So an
-    /// attempt that lacks an order changes nothing, and is retried with it.
+    /// Orders are locked before transfers, but only the transfers determine which orders to hold.
+    /// So an attempt that lacks an order changes nothing, and is retried with it.
     ///
     /// @param lines the line of each uploaded transfer, in the same order
     private Stored store(List<BankTransfer> uploaded, List<Line> lines) {
@@ -262,7 +262,8 @@ class UploadStatementHandler {
         final List<BankTransfer> rows = new ArrayList<>();
         final List<BankTransfer> added = new ArrayList<>();
 
-        /// A known reversal is left out, so that a hold which staff have released stays released.
+        /// A duplicate reversal is left out, so that a hold which staff have released stays
+        /// released.
         final List<BankTransfer> reversals = new ArrayList<>();
 
         int secondTexts;

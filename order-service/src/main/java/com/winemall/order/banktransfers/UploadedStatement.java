@@ -8,8 +8,8 @@ import java.util.List;
 /// @param unmatched the number of new transfers without a matching order
 /// @param notCounted the number of new transfers that cannot be recorded as payments
 /// @param known the number of transfers already imported from this or another file
-/// @param secondTexts the number of known transfers for which this file has a different text, which
-///   staff must review
+/// @param secondTexts the number of already imported transfers for which this file has a different
+///   text, which staff must review
 /// @param heldOrders the number of orders put on hold because of a reversal
 /// @param debits the number of debits skipped
 /// @param pending the number of pending credits skipped

@@ -42,7 +42,7 @@ class BillingAddressRepository {
                 .optional();
     }
 
-    /// The same address keeps its time, so that a repeated request causes no further invoice.
+    /// The same address keeps its time, so that a retry causes no further invoice.
     void put(Order order, BillingAddress address, Instant now) {
         jdbc.sql(
                         """

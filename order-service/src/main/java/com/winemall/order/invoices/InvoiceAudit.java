@@ -31,7 +31,7 @@ class InvoiceAudit {
         return new AuditChanges("select order_id from invoice where issued_at >= :since");
     }
 
-    /// A constraint refuses a repeated number. A gap is reported for the documents next to it.
+    /// A constraint rejects a duplicate number. A gap is reported for the documents next to it.
     @Bean
     Invariant invoiceNumbersHaveNoGap() {
         return new Invariant(
@@ -82,7 +82,7 @@ class InvoiceAudit {
                     ids == null ? null : ids.stream().map(OrderId::new).collect(Collectors.toSet());
             var booked = states.bookedSums(among, invoicing);
             var invoiced = invoices.sums(among);
-            // Only an order whose sums differ needs its bookings, which tell whether it was paid
+            // Only an order whose sums differ needs its bookings, which show whether it was paid
             // while invoices were off.
             Set<OrderId> suspects = new HashSet<>(booked.keySet());
             suspects.addAll(invoiced.keySet());

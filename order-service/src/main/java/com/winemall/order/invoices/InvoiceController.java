@@ -43,7 +43,7 @@ class InvoiceController implements InvoiceLookupApi {
     private static final String NO_MONTH = "must be a month: 2027-01";
     private static final int LISTED_MAX = 100;
 
-    /// For this long, staff are told of a data loss and of missing letters.
+    /// For this long, the status reports a data loss and missing letters.
     private static final Duration RECENT = Duration.ofDays(7);
 
     private final InvoiceRepository invoices;
@@ -176,7 +176,7 @@ class InvoiceController implements InvoiceLookupApi {
         return Download.of(name, MediaType.APPLICATION_PDF, out -> out.write(pdf));
     }
 
-    /// No route leads here from outside.
+    /// The gateway has no route to this endpoint.
     @RolesAllowed(AccessRules.SERVICE)
     @ProblemCodes("404 INVOICE_NOT_FOUND")
     @Override

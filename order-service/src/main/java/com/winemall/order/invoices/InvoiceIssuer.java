@@ -123,7 +123,7 @@ class InvoiceIssuer {
         return isIssued;
     }
 
-    /// @return false if the rendered numbers or dates have become wrong
+    /// @return false if the rendered numbers or dates have become invalid
     private boolean issue(OrderId id, ShopSettings shop, @Nullable Addressee addressee) {
         // The state is read again under the lock, and the order after its bookings.
         var state = states.of(id, shop.invoices());

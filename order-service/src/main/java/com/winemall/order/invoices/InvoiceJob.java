@@ -21,7 +21,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Follows the changes of orders, and has their documents issued at a quiet moment. A payment or a
+/// Polls the changes of orders, and issues their documents when the load is low. A payment or a
 /// parcel does nothing for it, and never waits for it.
 ///
 /// It has a thread of its own, because rendering would block the carrier of a virtual thread, and
@@ -126,7 +126,7 @@ class InvoiceJob extends Worker {
                 return true;
             }
             if (task != null && !attempt(task)) {
-                // Gives up the claim, or the next run would find nothing due and report no delay.
+                // Releases the claim, or the next run would find nothing due and report no delay.
                 tasks.add(List.of(task.orderId()), clock.instant());
                 return false;
             }

@@ -66,7 +66,8 @@ class InvoiceTaskRepository {
                 .update();
     }
 
-    /// An order whose attempt has failed is due again at once, because its change may be the cure.
+    /// An order whose attempt has failed is due again at once, because its change may fix the
+    /// failure.
     void add(Collection<OrderId> orders, Instant now) {
         inMode(
                         """
@@ -106,7 +107,7 @@ class InvoiceTaskRepository {
                 .update();
     }
 
-    /// The pause before the next attempt doubles with each failure.
+    /// The delay before the next attempt doubles with each failure.
     void fail(Task task, String error, Instant now) {
         var pause = RETRY_FIRST.multipliedBy(1L << Math.min(task.failures(), 10));
         inMode(

@@ -3,8 +3,8 @@ package com.winemall.order.invoices;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Tells whether the shop has processor time to spare for documents. The rate at which orders
-/// change shows a release on any instance, from its first entries to its last payments.
+/// Detects whether the shop has CPU time to spare for documents. The rate at which orders change
+/// shows a release on any instance, from its first entries to its last payments.
 final class LowLoadDetector {
 
     /// An order that is placed and paid makes about ten changes.
@@ -13,7 +13,7 @@ final class LowLoadDetector {
     private static final Duration SAMPLE = Duration.ofSeconds(1);
     private static final Duration CALM = Duration.ofSeconds(5);
 
-    /// A crowd that stays for longer is the shop's normal load.
+    /// Load that lasts longer counts as normal.
     private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
     private Instant sampledAt = Instant.EPOCH;
@@ -22,7 +22,8 @@ final class LowLoadDetector {
     private Instant busyUntil = Instant.EPOCH;
 
     /// @param lastChange the number of the newest change of any order
-    /// @param isRush whether this instance is answering a crowd, which may not have ordered yet
+    /// @param isRush whether this instance is under peak load from visitors who may not have
+    ///   ordered yet
     boolean isAt(Instant now, long lastChange, boolean isRush) {
         boolean isBusy = isRush;
         var passed = Duration.between(sampledAt, now);

@@ -16,8 +16,8 @@ import org.springframework.stereotype.Component;
 
 /// Stands in for the provider of a shop that has none, and takes no money.
 ///
-/// If a provider's settings were removed, its payments may still be open. All calls about them are
-/// answered with [Unknown], so that they are repeated until the provider is back.
+/// If a provider's settings were removed, its payments may still be open. All requests about them
+/// return [Unknown], so that they are retried until the provider is back.
 @Component
 @ConditionalOnProperty(name = Providers.PAYMENTS, havingValue = "NONE")
 class MissingProvider implements PaymentProvider {

@@ -65,14 +65,14 @@ public class PayOrderHandler {
         this.turns = bulkheads.bulkhead("payments");
     }
 
-    /// Handles a customer's own request, whose answer waits a few seconds for the capture.
+    /// Handles a customer's own request, whose response waits a few seconds for the capture.
     public Outcome handle(PayOrder command) {
         return handle(command, timeouts.payment());
     }
 
-    /// Waits a few seconds for a permit of the bulkhead. When a crowd pays at once, the payments
-    /// queue here, before anything has changed. Otherwise each payment would set its order to
-    /// PAYING, find all calls to the provider in use, and have to set the order back.
+    /// Waits a few seconds for a permit of the bulkhead. When many customers pay at once, the
+    /// payments queue here, before anything has changed. Otherwise each payment would set its order
+    /// to PAYING, find the provider's bulkhead full, and have to set the order back.
     ///
     /// @param captureWait how long to wait for the capture once the money is authorised
     public Outcome handle(PayOrder command, Duration captureWait) {
@@ -91,7 +91,7 @@ public class PayOrderHandler {
         }
     }
 
-    /// A program can pay an order that has had no checkout, and therefore has no terms yet.
+    /// An API client can pay an order that has had no checkout, and therefore has no terms yet.
     private static Attempt start(LockedOrder locked, PayOrder command, @Nullable String terms) {
         var payment = locked.payment().start(command.token(), command.shownTotal());
         if (payment.isPresent() && terms != null) {
@@ -123,7 +123,7 @@ public class PayOrderHandler {
                                 : new Outcome.WindowClosed(order);
                 case NotDone _ -> new Outcome.Unavailable(order);
                 case Authorized _, Charged _ -> new Outcome.Taken(watch.await(captureWait, order));
-                // PaymentJob asks the provider again later.
+                // PaymentJob queries the provider again later.
                 case Unknown _ -> new Outcome.Taken(order);
             };
         }

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Applies the provider's answers to orders and payments.
+/// Applies the provider's responses to orders and payments.
 @Component
 class PaymentAnswerHandler {
 
@@ -30,7 +30,7 @@ class PaymentAnswerHandler {
     }
 
     /// @param asked the payment as it was when the provider was called
-    /// @return the order after the commit; empty if the answer came too late to apply
+    /// @return the order after the commit; empty if the response came too late to apply
     /// @throws GroupCommit.OverloadedException if too many are waiting; the payment is due again
     ///   when its lease ends
     Optional<Order> handle(Payment asked, Answer answer) {

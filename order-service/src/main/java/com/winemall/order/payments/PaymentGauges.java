@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.springframework.stereotype.Component;
 
-/// Metrics of payments under way.
+/// Metrics of payments in flight.
 @Component
 class PaymentGauges {
 
@@ -33,11 +33,11 @@ class PaymentGauges {
         this.clock = clock;
         for (var status : AT_THE_PROVIDER) {
             Gauge.builder("winemall.payment.under.way", () -> of(status, UnderWay::payments))
-                    .description("payments that the provider has to be called for")
+                    .description("payments with a pending provider request")
                     .tag("status", status.name())
                     .register(meters);
             Gauge.builder("winemall.payment.unanswered", () -> of(status, UnderWay::unanswered))
-                    .description("those whose last call had no answer")
+                    .description("payments whose last provider request got no response")
                     .tag("status", status.name())
                     .register(meters);
             Gauge.builder("winemall.payment.oldest.age", () -> of(status, this::age))

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
-/// Limits the calls of the payment provider, and pauses them after many failures. Their number and
-/// the pause are set under `resilience4j`.
+/// A bulkhead and a circuit breaker for requests to the payment provider. Both are configured under
+/// `resilience4j`.
 @Component
 public class ProviderGuard {
 
@@ -45,19 +45,20 @@ public class ProviderGuard {
         this.breaker = breakers.circuitBreaker(NAME);
         this.keyRefused =
                 Counter.builder("winemall.payment.key.refused")
-                        .description("calls that the provider refused because of our key")
+                        .description("requests that the provider rejected because of the API key")
                         .register(meters);
     }
 
-    /// Returns how long a client waits for one call. After that, the payment's state is unknown.
+    /// Returns how long a client waits for one response. After that, the payment's state is
+    /// unknown.
     public Duration timeLimit() {
         return timeLimit;
     }
 
-    /// @throws io.github.resilience4j.bulkhead.BulkheadFullException if the call was not made,
-    ///   because too many calls are under way
-    /// @throws io.github.resilience4j.circuitbreaker.CallNotPermittedException if the call was not
-    ///   made, because the circuit breaker is open
+    /// @throws io.github.resilience4j.bulkhead.BulkheadFullException if the request was not sent,
+    ///   because too many requests are in flight
+    /// @throws io.github.resilience4j.circuitbreaker.CallNotPermittedException if the request was
+    ///   not sent, because the circuit breaker is open
     public <T extends @Nullable Object> T call(Supplier<T> call) {
         return bulkhead.executeSupplier(() -> breaker.executeSupplier(call));
     }
@@ -65,6 +66,6 @@ public class ProviderGuard {
     /// Alerts the operator: no customer can pay until the key is corrected.
     public void keyRefused(int status) {
         keyRefused.increment();
-        log.atError().addKeyValue("status", status).log("payment provider refused the key");
+        log.atError().addKeyValue("status", status).log("payment provider rejected the API key");
     }
 }

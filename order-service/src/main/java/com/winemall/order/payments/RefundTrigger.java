@@ -6,6 +6,6 @@ import com.winemall.contracts.OrderId;
 public interface RefundTrigger {
 
     /// Makes the order's refunds due for a check at the provider, because its payment has changed.
-    /// A refund that is waiting for a retry after a refusal keeps its delay.
+    /// A refund that is waiting for a retry after a rejection keeps its delay.
     void lookNow(OrderId order);
 }

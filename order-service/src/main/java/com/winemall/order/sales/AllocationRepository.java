@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What pages read about the lists of allocations.
+/// Queries about the lists of allocations.
 public interface AllocationRepository {
 
     /// Returns the allocations that have sent their offers and have the customer on their list, the

@@ -40,7 +40,7 @@ public interface AllocationRequestRepository {
     Optional<AllocationRequest> lock(SaleId release, UUID id);
 
     /// Stores requests that were decided, whether or not they got units. The release does not
-    /// consider them again, so if the order for a request is refused, only staff can grant that
+    /// consider them again, so if the order for a request is rejected, only staff can grant that
     /// request again.
     void storeDecided(List<AllocationRequest> requests);
 

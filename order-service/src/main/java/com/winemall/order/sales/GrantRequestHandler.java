@@ -111,7 +111,7 @@ public class GrantRequestHandler {
 
         record Granted(AllocationRequest request, Order order) implements Outcome {}
 
-        /// The customer has withdrawn the request or left, or there was none.
+        /// The customer has withdrawn the request or deleted the account, or there was none.
         record NotFound() implements Outcome {}
 
         record GrantedBefore(OrderId orderId) implements Outcome {}

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /// Carries out an operator's commands to a sale, and waits a few seconds for product-service where
-/// its answer matters. Each command returns empty if there is no such sale.
+/// its reply matters. Each command returns empty if there is no such sale.
 @Component
 public class RunSaleHandler {
 
@@ -59,16 +59,16 @@ public class RunSaleHandler {
         this.clock = clock;
     }
 
-    /// Waits until product-service has answered the sale's request for units. Call it after the
+    /// Waits until product-service has replied to the sale's request for units. Call it after the
     /// commit.
     ///
-    /// @return the sale after the answer, or after the timeout
+    /// @return the sale after the reply, or after the timeout
     public Offer awaitUnits(SaleId id) {
         return await(id, sale -> !sale.awaitsUnits(), timeouts.units());
     }
 
-    /// Changes the plan of an offer. A change that asks for more units is applied again once they
-    /// have arrived. An offer that is over refuses each change because of its status, even one that
+    /// Changes the plan of an offer. A change that requests more units is applied again once they
+    /// have arrived. An offer that is over rejects each change because of its status, even one that
     /// is invalid, too.
     ///
     /// @param change the function that derives all item plans from the locked offer; if it throws,
@@ -99,7 +99,7 @@ public class RunSaleHandler {
                 .map(it -> it instanceof Outcome.Done ? onceAnswered(id, wanted, rule) : it);
     }
 
-    /// @param wanted the quantities of the items that have asked for more units
+    /// @param wanted the quantities of the items that have requested more units
     private Outcome onceAnswered(
             SaleId id,
             Map<SaleId, Integer> wanted,
@@ -151,7 +151,7 @@ public class RunSaleHandler {
     /// Cancels a sale, and returns as soon as the sale is closed. The polling job cancels its
     /// orders afterwards.
     ///
-    /// @param message the merchant's words to the customers
+    /// @param message the merchant's message to the customers
     public Optional<Outcome> cancel(SaleId id, String message) {
         return offerCommand(
                 id,
@@ -261,7 +261,7 @@ public class RunSaleHandler {
         }
     }
 
-    /// Rolls back what the items before the refusing one have done to the pool.
+    /// Rolls back what the items before the rejecting one have done to the pool.
     private static final class RefusedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -272,7 +272,7 @@ public class RunSaleHandler {
         }
     }
 
-    /// Waits until all items of the offer are as wanted.
+    /// Waits until all items of the offer meet the condition.
     private Offer await(SaleId id, Predicate<Sale> wanted, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var offer = sales.findOffer(id).orElseThrow();

@@ -43,8 +43,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// The one way to change sales: locks a sale or some of its shares, lets a rule of the core decide,
-/// and stores and announces the result with its orders and messages. It joins the transaction under
-/// way, if there is one.
+/// and stores and announces the result with its orders and messages. It joins the current
+/// transaction, if there is one.
 @Component
 public class SaleChangeService {
 
@@ -87,7 +87,7 @@ public class SaleChangeService {
         this.clock = clock;
     }
 
-    /// Stores a new offer, and asks product-service for its units.
+    /// Stores a new offer, and requests its units from product-service.
     ///
     /// @param plans the plans, one per item
     @Transactional
@@ -154,7 +154,7 @@ public class SaleChangeService {
                 });
     }
 
-    /// Applies product-service's replies. A repeated one has no effect.
+    /// Applies product-service's replies. A duplicate has no effect.
     @Transactional
     public void apply(List<AllotmentReply> replies) {
         // All sales are locked first, in the order of their ids, to avoid deadlocks. Each is then
@@ -181,8 +181,8 @@ public class SaleChangeService {
         }
     }
 
-    /// Raises the quantity of a release after product-service has moved the rest of an allocation
-    /// to it. If the release cannot grow, the units go back to the stock when it ends.
+    /// Raises the quantity of a release after product-service has moved an allocation's leftover
+    /// units to it. If the release cannot grow, the units go back to the stock when it ends.
     ///
     /// @param granted the cumulative units granted to the release
     private void takeTransfer(SaleId item, int granted) {
@@ -201,7 +201,7 @@ public class SaleChangeService {
                     .addKeyValue("saleId", release.id())
                     .addKeyValue("status", release.status())
                     .addKeyValue("units", units)
-                    .log("release did not take the rest of an allocation");
+                    .log("release did not take the leftover units of an allocation");
         }
     }
 
@@ -321,7 +321,7 @@ public class SaleChangeService {
         return Outgoing.to(Topics.PRODUCT_COMMANDS, command.commandId().value(), command);
     }
 
-    /// Creates the message for a notice. Its id is derived from the notice, so a repeated notice
+    /// Creates the message for a notice. Its id is derived from the notice, so a duplicate notice
     /// has the same id.
     public static Outgoing outgoing(SaleNotice notice) {
         var id =

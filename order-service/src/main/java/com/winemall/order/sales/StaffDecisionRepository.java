@@ -21,7 +21,7 @@ public interface StaffDecisionRepository {
     /// @return false if the user is an entrant
     boolean add(UUID id, SaleId offer, CustomerId user);
 
-    /// Forgets a decision that was refused.
+    /// Deletes a decision that was rejected.
     void remove(UUID id);
 
     boolean hasDecided(SaleId release, CustomerId user);

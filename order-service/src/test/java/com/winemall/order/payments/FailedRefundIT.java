@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Refunds that take long, are refused, or fail.
+/// Refunds that take long, are rejected, or fail.
 @OrderServiceTest
 class FailedRefundIT {
 
@@ -124,7 +124,7 @@ class FailedRefundIT {
         return order;
     }
 
-    /// Returns when the attempt before this one has been refused.
+    /// Returns when the attempt before this one has been rejected.
     private void awaitAttempt(OrderId order, int number) {
         var attempt =
                 jdbc.sql("select attempt from refund where order_id = ?").param(order.value());

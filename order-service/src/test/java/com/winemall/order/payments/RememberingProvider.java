@@ -45,8 +45,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A payment provider in memory, with one intent for each order and one answer for each key. The
-/// token determines the answer, as in the simulator. Can be switched off.
+/// A payment provider in memory, with one intent for each order and one response for each key. The
+/// token determines the response, as in the simulator. Can be switched off.
 public final class RememberingProvider implements PaymentProvider {
 
     public static final PaymentMode WON = new PaymentMode("KRW", false);
@@ -234,7 +234,7 @@ public final class RememberingProvider implements PaymentProvider {
                         returned));
     }
 
-    /// What further refunds of this order are answered.
+    /// Sets the response to further refunds of this order.
     public synchronized void answerRefunds(OrderId order, RefundAnswer answer) {
         refundAnswers.put(order, answer);
     }

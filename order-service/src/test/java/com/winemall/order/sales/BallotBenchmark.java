@@ -73,7 +73,7 @@ class BallotBenchmark {
                                 .query(Integer.class)
                                 .single())
                 .isEqualTo(BOTTLES);
-        // No saga answers here, so the ballot would go on waiting during the next measurement.
+        // No saga replies here, so the ballot would go on waiting during the next measurement.
         jdbc.sql("update sale set deleted_at = now() where id = ?").param(ballot.value()).update();
 
         var memory = ManagementFactory.getMemoryMXBean();

@@ -89,7 +89,7 @@ final class Merchant implements AutoCloseable {
                 .untilAsserted(() -> assertThat(view(sale).text("status")).isEqualTo(status));
     }
 
-    /// @return its [SaleStatus], which tells more than the status in answers
+    /// @return its [SaleStatus], which is more detailed than the status in responses
     String storedStatus(SaleId sale) {
         return jdbc.sql("select status from sale where id = ?")
                 .param(sale.value())

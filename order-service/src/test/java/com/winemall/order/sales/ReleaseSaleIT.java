@@ -322,7 +322,7 @@ class ReleaseSaleIT {
         saga.cancel(entry.orderId(), CancelReason.STOCK_LOST);
 
         saga.await(entry.orderId(), OrderPlaced.class);
-        // The second message is repeated from the stored order.
+        // The second message is resent from the stored order.
         var order =
                 saga.await(OrderPlaced.class, it -> it.customerId().equals(second.id())).orderId();
         TestClock.RUNNING.advance(OrderTimes.STANDARD.outcomeTimeout());
@@ -935,7 +935,7 @@ class ReleaseSaleIT {
     void a_cancellation_that_fails_halfway_goes_on_where_it_stopped() {
         var sale = merchant.opened(plan().quantity(120));
         rush(Stream.generate(this::newGuest).limit(120).toList(), sale, 1);
-        // Until the sale is settled, steps tell no customer, and none of them would fail.
+        // Until the sale is settled, steps notify no customer, and none of them would fail.
         merchant.command(sale, "close");
         merchant.awaitStored(sale, "SETTLED");
         var path = "/api/sales/" + sale + "/cancellation";
@@ -1548,7 +1548,7 @@ class ReleaseSaleIT {
     }
 
     /// Repeats the request after a 503: on a busy machine an admission may take a while to be
-    /// written, and until then the same customer's next request has no answer.
+    /// written, and until then the same customer's next request has no response.
     private Answer enterUntilAnswered(SaleId sale, Client guest) {
         return await().pollInSameThread()
                 .until(() -> enter(sale, guest), answer -> answer.status() != 503);
@@ -1604,7 +1604,7 @@ class ReleaseSaleIT {
                 .getFirst();
     }
 
-    /// The order that grants the customer's request, after one that was refused.
+    /// The order that grants the customer's request, after one that was rejected.
     private OrderPlaced granted(Client guest, @Nullable OrderId refused) {
         return saga.await(
                 OrderPlaced.class,

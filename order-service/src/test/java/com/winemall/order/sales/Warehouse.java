@@ -25,7 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/// Simulates product-service for sales: answers their commands at once.
+/// Simulates product-service for sales: replies to their commands at once.
 final class Warehouse implements AutoCloseable {
 
     static final long LIST_PRICE = 30_000;
@@ -54,7 +54,7 @@ final class Warehouse implements AutoCloseable {
         stock.put(product, units);
     }
 
-    /// Units arrive, and the planned sale is told.
+    /// Units arrive, and the planned sale is notified.
     void receives(SaleId sale, int units) {
         var asked = earmarks(sale).getLast();
         stock.merge(asked.productId(), units, Integer::sum);
@@ -80,7 +80,7 @@ final class Warehouse implements AutoCloseable {
         return heard(ReturnAllotment.class, sale).findAny().orElseThrow().targetReleaseId();
     }
 
-    /// Stops answering.
+    /// Stops replying.
     void silent(boolean now) {
         silent = now;
     }

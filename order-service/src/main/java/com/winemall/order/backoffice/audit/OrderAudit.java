@@ -72,7 +72,7 @@ class OrderAudit {
     }
 
     /// Checks that the timeout job keeps up with payment deadlines and with events that must be
-    /// repeated. Consumer lag can defer a resend.
+    /// resent. Consumer lag can defer a resend.
     @Bean
     Invariant noOrderIsOverdue() {
         return new Invariant(

@@ -17,7 +17,7 @@ class ReleaseScheduleRepository {
     }
 
     /// Whether a release, or one of its tiers, opens or has opened within five minutes of now. Its
-    /// crowd arrives before that opening, and its winners pay after it.
+    /// visitors arrive before that opening, and its winners pay after it.
     boolean isReleaseStarting(Instant now) {
         return jdbc.sql(
                         """

@@ -48,7 +48,7 @@ class ParticipationRepository {
     }
 
     /// Returns the sales that the customer took part in, the newest first. The last three releases
-    /// are listed even without an attempt, as long as their refusals are stored. Staff can then
+    /// are listed even without an attempt, as long as their rejections are stored. Staff can then
     /// tell the customer that no entry arrived.
     List<Participation> of(CustomerId customer) {
         var attempts = attempts(customer);
@@ -135,7 +135,7 @@ class ParticipationRepository {
                 row.getInt("granted"));
     }
 
-    /// Reads the customer's positions on waitlists, the refused entries, and the lots in ballots.
+    /// Reads the customer's positions on waitlists, the rejected entries, and the lots in ballots.
     private Map<UUID, List<Attempt>> attempts(CustomerId customer) {
         Map<UUID, List<Attempt>> attempts = new HashMap<>();
         jdbc.sql(

@@ -26,7 +26,7 @@ record OrderFile(OrderListRepository orders, Search search, @Nullable OrderId af
                     + "trackingNumber,updatedAt,deliveryCost,hold,note,packedAt,trackingNumbers,refunded,boxId,town,"
                     + "offlinePayment,received";
 
-    /// Writes a CSV file for programs, with times in UTC and money in minor units.
+    /// Writes a CSV file for integrations, with times in UTC and money in minor units.
     void writeCsv(OutputStream out) throws IOException {
         var file = new CsvWriter(out, HEADER);
         for (var batch : batches()) {

@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// All customers' orders, oldest first unless the caller asks for the newest first.
+/// All customers' orders, oldest first unless the caller requests the newest first.
 @RestController
 @RequestMapping(path = "/api/orders", params = "scope=all")
 class StaffOrderController {

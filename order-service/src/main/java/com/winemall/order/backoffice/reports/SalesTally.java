@@ -41,7 +41,7 @@ final class SalesTally {
         this.zone = zone;
     }
 
-    /// A row disappears if a correction has taken back all that it had.
+    /// A row disappears if a correction has reversed all of it.
     private static <K> void add(Map<K, SalesFigures> rows, K key, SalesFigures figures) {
         rows.merge(key, figures, SalesFigures::plus);
         rows.remove(key, SalesFigures.ZERO);

@@ -52,8 +52,8 @@ public record Booking(
     public enum Kind {
         PAYMENT,
 
-        /// Takes back a payment whose money staff had recorded by mistake, less its refunds. No
-        /// money has moved. If the money arrives after all, that is a further payment.
+        /// Reverses a payment whose money staff had recorded by mistake, less its refunds. No money
+        /// has moved. If the money arrives after all, that is a further payment.
         CORRECTION,
 
         /// The provider has confirmed a refund. The amount is positive if the customer's bank sent
@@ -66,11 +66,11 @@ public record Booking(
         /// A dispute was lost. It is listed on the day on which the shop learnt of the decision.
         CHARGEBACK,
 
-        /// Takes back all that is kept of a paid order whose country or rate of VAT has changed, at
-        /// the former rate. No money has moved, and a [#REBOOKING] follows at the same time.
+        /// Reverses the retained amount of a paid order whose country or rate of VAT has changed,
+        /// at the former rate. No money has moved, and a [#REBOOKING] follows at the same time.
         REVERSAL,
 
-        /// Books what the [#REVERSAL] before it took back, with the new country and rate.
+        /// Books what the [#REVERSAL] before it reversed, with the new country and rate.
         REBOOKING;
 
         /// Returns by how much a booking of this kind changes the number of paid orders.

@@ -28,13 +28,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads when money was taken and given back.
+/// Reads payments, refunds and chargebacks.
 @Repository
 public class MoneyMovementRepository {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /// A late charge may have another amount than its payment; its refund tells which.
+    /// A late charge may have another amount than its payment; its refund has that amount.
     private static final String PAID =
             """
             case when refund.id is null then payment.amount

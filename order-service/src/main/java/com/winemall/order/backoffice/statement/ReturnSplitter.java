@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Tells what each amount of one order's `returned_money` was for. It is given them in turn.
+/// Determines what each amount of one order's `returned_money` was for. Pass them oldest first.
 final class ReturnSplitter {
 
     private final AmountBreakdown payment;
@@ -19,7 +19,7 @@ final class ReturnSplitter {
         this.due = new ArrayList<>(bill.refunds());
     }
 
-    /// Returns by how much this money changes what the shop has kept so far.
+    /// Returns by how much this money changes what the shop has retained so far.
     AmountBreakdown of(Returned money, AmountBreakdown kept) {
         if (money.kind() == Kind.CORRECTION) {
             corrected = kept;
@@ -50,7 +50,7 @@ final class ReturnSplitter {
                 : refund.orElseGet(() -> kept.inProportion(money.amount()));
     }
 
-    /// Returns what a correction took back, without the refunds that were set off since. These are
+    /// Returns what a correction reversed, without the refunds that were set off since. These are
     /// the oldest ones that are due, and they are removed.
     private AmountBreakdown paidAgain(long amount) {
         var rest = corrected;

@@ -23,7 +23,7 @@ public final class LookupCache {
     private final Map<CustomerId, Optional<User>> buyers = new HashMap<>();
     private final Map<ProductId, Optional<String>> numbers = new HashMap<>();
 
-    /// @param maySeeBuyers false for cellar staff, whom user-service tells nothing about users
+    /// @param maySeeBuyers false for cellar staff, who may not read users from user-service
     LookupCache(UserClient users, SkuClient skus, String authorization, boolean maySeeBuyers) {
         this.users = users;
         this.skus = skus;
@@ -31,7 +31,7 @@ public final class LookupCache {
         this.maySeeBuyers = maySeeBuyers;
     }
 
-    /// @throws ProblemException `SERVICE_UNAVAILABLE` if user-service does not answer
+    /// @throws ProblemException `SERVICE_UNAVAILABLE` if user-service does not respond
     public void lookUpBuyers(Stream<CustomerId> ids) {
         var missing = ids.filter(it -> maySeeBuyers && !buyers.containsKey(it)).distinct().toList();
         var found = users.withIds(missing, authorization);
@@ -39,7 +39,7 @@ public final class LookupCache {
         found.forEach(it -> buyers.put(it.id(), Optional.of(it)));
     }
 
-    /// @throws ProblemException `SERVICE_UNAVAILABLE` if product-service does not answer
+    /// @throws ProblemException `SERVICE_UNAVAILABLE` if product-service does not respond
     public void lookUpSkus(Stream<ProductId> ids) {
         var missing = ids.filter(it -> !numbers.containsKey(it)).distinct().toList();
         var found = skus.of(missing, authorization);

@@ -12,7 +12,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// Answers requests for workbooks, in the language of `Accept-Language`.
+/// Serves workbooks, in the language of `Accept-Language`.
 @Component
 public class WorkbookService {
 

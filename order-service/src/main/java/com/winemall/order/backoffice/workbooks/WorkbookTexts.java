@@ -13,7 +13,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
-/// The words of a workbook in the language of its reader.
+/// The texts of a workbook in the language of its reader.
 public record WorkbookTexts(Language language) {
 
     private static final Messages TEXTS = Messages.named("workbooks");

@@ -119,7 +119,7 @@ final class FacturX {
 
     /// The shop takes VAT out of its prices, whereas EN 16931 computes it from the net amount, with
     /// two decimals even for won (BR-CO-17). The two can differ by about one minor unit, and
-    /// readers such as Mustang refuse any other VAT than the computed one. So the net amounts are
+    /// readers such as Mustang reject any other VAT than the computed one. So the net amounts are
     /// the booked ones, and the rounding amount brings the total to what was paid.
     private void settle(org.mustangproject.Invoice xml) {
         var paid = amountOf(invoice.total());

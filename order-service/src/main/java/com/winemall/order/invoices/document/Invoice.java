@@ -223,6 +223,6 @@ public record Invoice(
     }
 
     /// @param shopName what customers call the shop
-    /// @param accent the merchant's colour as `#rrggbb`; null for that of the pages' own design
+    /// @param accent the merchant's colour as `#rrggbb`; null for the storefront's default
     public record Letterhead(String shopName, @Nullable String accent) {}
 }

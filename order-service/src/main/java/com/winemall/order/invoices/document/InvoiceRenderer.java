@@ -22,7 +22,7 @@ public final class InvoiceRenderer {
     }
 
     /// @param missingLetters the letters that the font lacks, each once. The pages show a box for
-    ///   each and explain it, and the XML has the letters themselves. Staff should be told.
+    ///   each and explain it, and the XML has the letters themselves. Staff should be notified.
     @SuppressWarnings("ArrayRecordComponent") // The bytes are only passed on, and never compared.
     public record Rendered(byte[] pdf, List<String> missingLetters) {}
 }

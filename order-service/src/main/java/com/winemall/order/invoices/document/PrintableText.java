@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
-/// Prepares the texts of one document for a font, and remembers the letters that the font lacks.
+/// Prepares the texts of one document for a font, and collects the letters that the font lacks.
 /// Open HTML to PDF would print each of them as `#`, without throwing an exception.
 final class PrintableText {
 

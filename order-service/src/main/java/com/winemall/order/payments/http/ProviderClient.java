@@ -19,7 +19,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Calls the REST interface of a payment provider. It throws nothing: each call has a [Reply].
+/// Calls the REST interface of a payment provider. It throws nothing: each request has a [Reply].
 public final class ProviderClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
@@ -68,7 +68,7 @@ public final class ProviderClient {
         }
     }
 
-    /// Creates the reply for a call that got no answer. A request that was never sent had no
+    /// Creates the result of a request that got no response. A request that was never sent had no
     /// effect, so it is reported as a 503.
     private Reply withoutAnswer(boolean sent, Throwable cause) {
         var code = cause.getClass().getSimpleName();
@@ -93,8 +93,8 @@ public final class ProviderClient {
             return status == OK;
         }
 
-        /// Returns whether the call had no effect, and may succeed if it is repeated later. That
-        /// includes a wrong API key, which is not the customer's fault and which an operator can
+        /// Returns whether the request had no effect, and may succeed if it is retried later. That
+        /// includes an invalid API key, which is not the customer's fault and which an operator can
         /// correct.
         public boolean isNotDone() {
             return switch (status) {
@@ -108,7 +108,7 @@ public final class ProviderClient {
             return status == UNAUTHORIZED || status == FORBIDDEN;
         }
 
-        /// Whether the same call would be refused again.
+        /// Whether the same request would be rejected again.
         public boolean isRefused() {
             return status >= 400 && status < 500 && status != REQUEST_TIMEOUT && !isNotDone();
         }

@@ -17,7 +17,7 @@ import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The REST interface of PortOne, version 2, and what its answers mean.
+/// The REST interface of PortOne, version 2, and what its responses mean.
 final class PortOneClient {
 
     private final ProviderClient http;
@@ -41,14 +41,15 @@ final class PortOneClient {
                         guard);
     }
 
-    /// PortOne answers 502 if the bank refuses, for example when a card is declined. This turns
-    /// such an answer into a 402, so that the circuit breaker does not count it as a failure.
+    /// PortOne returns 502 if the bank rejects a request, for example when a card is declined. This
+    /// turns such a response into a 402, so that the circuit breaker does not count it as a
+    /// failure.
     private static void readBankError(ClientHttpResponse response) throws IOException {
         var body = response.getBody().readAllBytes();
         var headers = response.getHeaders();
         throw new String(body, UTF_8).contains("PG_PROVIDER")
                 ? HttpClientErrorException.create(
-                        HttpStatus.PAYMENT_REQUIRED, "refused by the bank", headers, body, UTF_8)
+                        HttpStatus.PAYMENT_REQUIRED, "rejected by the bank", headers, body, UTF_8)
                 : HttpServerErrorException.create(
                         HttpStatus.BAD_GATEWAY, "bad gateway", headers, body, UTF_8);
     }
@@ -87,7 +88,7 @@ final class PortOneClient {
         return type(reply).equals("PAYMENT_NOT_FOUND");
     }
 
-    /// Returns whether PortOne is still processing a call with the same idempotency key.
+    /// Returns whether PortOne is still processing a request with the same idempotency key.
     static boolean isUnderWay(Reply reply) {
         return type(reply).equals("IDEMPOTENCY_OUTSTANDING_REQUEST");
     }
@@ -96,8 +97,8 @@ final class PortOneClient {
         return reply.body().path("type").asString("");
     }
 
-    /// Returns the bank's message for the customer if the bank refused, and otherwise PortOne's
-    /// error type or status.
+    /// Returns the bank's message for the customer if the bank rejected the request, and otherwise
+    /// PortOne's error type or status.
     static String reason(Reply reply) {
         var body = reply.body();
         return body.path("pgMessage")

@@ -92,8 +92,9 @@ class PortOneProvider implements PaymentProvider {
         return new PaymentPage(URI.create("/pay/" + charge.orderId()), parameters);
     }
 
-    /// Confirms the payment. PortOne refuses if the currency, the amount or the channel differ from
-    /// those in the request. Its answer contains none of them, so the payment is looked up as well.
+    /// Confirms the payment. PortOne rejects it if the currency, the amount or the channel differ
+    /// from those in the request. Its response contains none of them, so the payment is looked up
+    /// as well.
     ///
     /// @param token the token from PortOne's window; the payment's own id if there is nothing to
     ///   confirm
@@ -125,7 +126,7 @@ class PortOneProvider implements PaymentProvider {
         if (reply.isNotDone()) {
             return new NotDone(reason(reply));
         }
-        // PortOne also refuses a confirmation if an earlier one has already charged the customer,
+        // PortOne also rejects a confirmation if an earlier one has already charged the customer,
         // so the payment is looked up.
         return reply.isRefused() && !isUnderWay(reply)
                 ? lookedUp(charge, new Declined(reason(reply)))
@@ -146,7 +147,7 @@ class PortOneProvider implements PaymentProvider {
     }
 
     /// Only checks whether the payment was charged. PortOne reserves no money, so there is nothing
-    /// to release. If a confirmation is still under way, its webhook causes another check.
+    /// to release. If a confirmation is still in progress, its webhook causes another check.
     @Override
     public Release release(Charge charge) {
         return switch (find(charge)) {
@@ -157,8 +158,8 @@ class PortOneProvider implements PaymentProvider {
         };
     }
 
-    /// PortOne refuses the refund if more was cancelled since the caller looked the payment up. It
-    /// repeats its answer to an idempotency key for three hours, so the key includes the amount
+    /// PortOne rejects the refund if more was cancelled since the caller looked the payment up. It
+    /// replays its response to an idempotency key for three hours, so the key includes the amount
     /// that is left.
     @Override
     public RefundAnswer refund(Charge charge, RefundRequest request) {

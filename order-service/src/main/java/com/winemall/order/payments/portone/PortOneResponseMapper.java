@@ -31,7 +31,7 @@ final class PortOneResponseMapper {
 
     private PortOneResponseMapper() {}
 
-    /// @return empty if the payment's status does not tell yet whether money was taken
+    /// @return empty if the payment's status does not show yet whether it was charged
     static Optional<Intent> intent(JsonNode payment) {
         return money(payment)
                 .map(money -> {

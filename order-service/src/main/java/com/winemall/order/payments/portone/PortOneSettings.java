@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param channelKey the key of a channel configured for manual confirmation
 /// @param payMethod what its window offers: `CARD`, or `EASY_PAY` for a wallet's own channel
 /// @param cashReceipt the kind of cash receipt that is passed to the window. Some payment companies
-///   require it, and others refuse it.
+///   require it, and others reject it.
 @ConfigurationProperties("winemall.payments.portone")
 record PortOneSettings(
         @DefaultValue("https://api.portone.io") String url,

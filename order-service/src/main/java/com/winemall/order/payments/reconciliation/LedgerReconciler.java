@@ -58,8 +58,7 @@ class LedgerReconciler implements Comparison {
     /// More recent changes may be visible on one side only.
     private static final Duration GRACE = RULE.grace();
 
-    /// A long data loss leaves more differences than the provider can be asked about in the audit's
-    /// call.
+    /// A long data loss leaves more differences than can be rechecked during the audit's request.
     private static final Duration AUDIT_RECHECK_TIME = Duration.ofSeconds(15);
 
     /// Picks the later of two entries of one payment. Money only moves from reserved to taken to
@@ -217,7 +216,7 @@ class LedgerReconciler implements Comparison {
         if (payment != null && (payment.test() != mode.get().test() || hasJustChanged(payment))) {
             return Optional.empty();
         }
-        // The refunds are read before the provider is asked, because one may be confirmed between
+        // The refunds are read before the provider is queried, because one may be confirmed between
         // the two reads.
         long notRefunded = keptForBox(order) + notRefundedByProvider(order);
         var latest =
@@ -249,7 +248,7 @@ class LedgerReconciler implements Comparison {
                 .sum();
     }
 
-    /// Asks about the disputes that are not decided, in case the webhook of a decision was lost.
+    /// Fetches the disputes that are not decided, in case the webhook of a decision was lost.
     ///
     /// @throws LedgerUnavailableException if the provider does not respond
     void updateDisputes() {
@@ -259,7 +258,7 @@ class LedgerReconciler implements Comparison {
         }
     }
 
-    /// Asks the provider about the money of an order, which this service need not know.
+    /// Fetches the provider's record of an order, which need not exist in this service.
     ///
     /// @throws LedgerUnavailableException if the provider does not respond
     Optional<Intent> intentOf(OrderId order) {

@@ -30,7 +30,7 @@ record PaymentDifference(
         long providerAmount,
         @Nullable String reference) {
 
-    /// What is wrong. The console says what to do about it.
+    /// The type of discrepancy. The console says what to do about it.
     enum Kind {
         /// The provider has money for an order that we have no payment for.
         UNKNOWN_HERE,
@@ -100,7 +100,7 @@ record PaymentDifference(
         var money = entry.money();
         boolean sameAmount = entry.amount() == ours.amount();
         return switch (ours.status()) {
-            // The provider is still being asked.
+            // The request to the provider is still in progress.
             case AUTHORIZING, RETURNING -> true;
             // An abandoned authorisation may have arrived late; it is released when the order
             // ends.
@@ -119,7 +119,7 @@ record PaymentDifference(
     }
 
     /// Compares a captured payment. The provider may have refunded less than this service has,
-    /// because a refund may still be on its way. It reports RETURNED once everything is refunded.
+    /// because a refund may still be pending. It reports RETURNED once everything is refunded.
     private static boolean capturedAlike(Payment ours, LedgerEntry entry) {
         return entry.refunded() <= ours.refunded()
                 && (entry.money() == Money.CAPTURED

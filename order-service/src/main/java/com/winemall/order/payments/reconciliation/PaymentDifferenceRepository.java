@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Keeps each difference until it is settled, and lets one instance at a time claim the next
+/// Stores each difference until it is settled, and lets one instance at a time claim the next
 /// nightly comparison.
 @Repository
 class PaymentDifferenceRepository {

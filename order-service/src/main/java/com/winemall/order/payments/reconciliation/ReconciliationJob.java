@@ -71,7 +71,7 @@ public class ReconciliationJob {
                 .log("payments compared with the provider");
     }
 
-    /// Compares the period of a long data loss, which takes more time than the audit's call has.
+    /// Compares the period of a long data loss, which takes more time than the audit's request has.
     /// The next audit puts the orders that differ on hold, and none leaves before it (ADR 68).
     @Scheduled(initialDelay = 5, fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
     public void compareLostPeriods() {

@@ -1,4 +1,4 @@
-/// Captured money on its way back to the customer.
+/// Refunds of captured payments.
 @NullMarked
 package com.winemall.order.payments.refund;
 

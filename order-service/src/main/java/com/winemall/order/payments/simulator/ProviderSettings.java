@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// `resilience4j`.
 ///
 /// @param webhookSecret the key of the webhooks' signatures: `whsec_` and the key in base64.
-///   Without it, all webhooks are refused.
+///   Without it, all webhooks are rejected.
 @ConfigurationProperties("winemall.payments.provider")
 record ProviderSettings(
         @DefaultValue("http://127.0.0.1:8091") String url, @Nullable Secret webhookSecret) {}

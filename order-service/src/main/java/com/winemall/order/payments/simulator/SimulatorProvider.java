@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The simulated provider, with one payment intent per order.
 ///
-/// It answers 503 if it has done nothing, and 4xx if it refuses for good. After any other
-/// unsuccessful answer the operation may have happened.
+/// It returns 503 if it has done nothing, and 4xx for a permanent rejection. After any other error
+/// response the operation may have happened.
 @Component
 @ConditionalOnProperty(name = Providers.PAYMENTS, havingValue = "SIMULATOR")
 class SimulatorProvider implements PaymentProvider {
@@ -147,7 +147,7 @@ class SimulatorProvider implements PaymentProvider {
         var reply = post(charge, "refund", charge.key("refund") + "/" + request.name(), body);
         if (reply.isDone()) {
             return refunds(reply.body())
-                    .getOrDefault(request.name(), new Unknown("an answer without the refund"));
+                    .getOrDefault(request.name(), new Unknown("a response without the refund"));
         }
         if (!reply.isRefused()) {
             return reply.unknown();
@@ -231,7 +231,7 @@ class SimulatorProvider implements PaymentProvider {
                                         .valueStream()
                                         .map(it -> json.treeToValue(it, Dispute.class))
                                         .toList()))
-                .orElseGet(() -> new Unknown("an intent without a status we know"));
+                .orElseGet(() -> new Unknown("an intent with an unknown status"));
     }
 
     /// An intent that was voided before any authorisation has no currency.

@@ -54,8 +54,8 @@ final class StripeApiClient {
         T send(V1Services stripe) throws StripeException;
     }
 
-    /// @return the PaymentIntent; also if Stripe refused the call and sent the PaymentIntent with
-    ///   its error
+    /// @return the PaymentIntent; also if Stripe rejected the request and sent the PaymentIntent
+    ///   with its error
     PaymentIntent intent(Call<PaymentIntent> call) {
         try {
             return send(call);
@@ -80,8 +80,8 @@ final class StripeApiClient {
         }
     }
 
-    /// Makes the call inside the circuit breaker. A refusal is thrown only later, by the returned
-    /// supplier, because declined cards must not open the circuit breaker.
+    /// Sends the request inside the circuit breaker. A rejection is thrown only later, by the
+    /// returned supplier, because declined cards must not open the circuit breaker.
     private <T> Supplier<T> answer(Call<T> call) {
         try {
             var answer = call.send(stripe);
@@ -107,14 +107,14 @@ final class StripeApiClient {
                         guard.keyRefused(e.getStatusCode());
                         yield new NotDone(reason);
                     }
-                    // Stripe is still processing a call with the same idempotency key.
+                    // Stripe is still processing a request with the same idempotency key.
                     case IdempotencyException _ -> new Unknown(reason);
                     default -> new Declined(reason);
                 };
         return new CallFailedException(authorization, reason, e);
     }
 
-    /// A call that Stripe refused, or did not answer.
+    /// A request that Stripe rejected, or did not respond to.
     static final class CallFailedException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -126,12 +126,12 @@ final class StripeApiClient {
             this.authorization = authorization;
         }
 
-        /// Returns what this failure means if the call was an authorisation.
+        /// Returns what this failure means if the request was an authorisation.
         Authorization authorization() {
             return authorization;
         }
 
-        /// Returns whether Stripe has no such object. That also happens if live keys ask for an
+        /// Returns whether Stripe has no such object. That also happens if live keys request an
         /// object that test keys created.
         boolean isMissing() {
             return reason().equals("resource_missing");

@@ -73,7 +73,7 @@ final class StripeResponseMapper {
         var status =
                 switch (dispute.getStatus()) {
                     case "won", "warning_closed" -> DisputeStatus.CLOSED;
-                    // A prevented dispute may have been resolved by giving the money back.
+                    // A prevented dispute may have been resolved by a refund.
                     case "prevented" ->
                             dispute.getIsChargeRefundable()
                                     ? DisputeStatus.CLOSED

@@ -252,7 +252,7 @@ class PaymentController {
             case Outcome.Busy _ ->
                     throw new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,
-                            "Other payments are under way. Try again in a moment",
+                            "Other payments are in progress. Try again in a moment",
                             Map.of("behindOtherPayments", true));
             case Outcome.NotFound _ -> throw OrderProblem.notFound(id);
         };

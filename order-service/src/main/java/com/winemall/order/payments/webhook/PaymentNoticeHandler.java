@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Handles a webhook about a payment. The webhook only prompts this service to ask the provider, so
-/// a forged or repeated one changes nothing.
+/// Handles a webhook about a payment. The webhook only prompts this service to query the provider,
+/// so a forged or duplicate one changes nothing.
 @Component
 class PaymentNoticeHandler {
 
@@ -70,7 +70,7 @@ class PaymentNoticeHandler {
         var approved = notice.approved();
         boolean mayBePaidOffline =
                 order.offlinePayment() != null && order.status() != OrderStatus.NOTPAYED;
-        // An approval tells nothing new if the customer's browser has come back and paid first.
+        // An approval adds nothing if the customer's browser has come back and paid first.
         if (approved != null && order.status() == OrderStatus.PREPARING && !mayBePaidOffline) {
             return true;
         }
@@ -94,7 +94,7 @@ class PaymentNoticeHandler {
     }
 
     /// Pays the order as if the customer's browser had come back with the token. It does not wait
-    /// for the capture, because a provider repeats a webhook that is not answered within seconds.
+    /// for the capture, because a provider resends a webhook that gets no response within seconds.
     private boolean pay(Order order, PaymentToken approved) {
         var outcome =
                 paying.handle(
@@ -107,7 +107,7 @@ class PaymentNoticeHandler {
         return switch (outcome) {
             case PayOrder.Outcome.Busy _ -> false;
             // The provider's window may have charged the customer anyway. Unless an online payment
-            // is under way, the provider is asked to repeat the webhook, which then finds the order
+            // is in progress, the provider has to resend the webhook, which then finds the order
             // paid or ended.
             case PayOrder.Outcome.Refusal refusal ->
                     refusal.order().status() == OrderStatus.PAYING
@@ -116,7 +116,7 @@ class PaymentNoticeHandler {
         };
     }
 
-    /// Looks for disputes, and for money that arrived after the order had ended or was paid at
+    /// Checks for disputes, and for money that arrived after the order had ended or was paid at
     /// pick-up or by transfer.
     private boolean look(Order order) {
         var payment = payments.find(order.id()).orElse(null);

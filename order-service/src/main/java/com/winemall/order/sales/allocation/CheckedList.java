@@ -85,7 +85,7 @@ record CheckedList(List<CheckedRow> rows) {
                 : null;
     }
 
-    /// @throws ProblemException with all rows that are wrong
+    /// @throws ProblemException with all invalid rows
     NewAllocationList toList() {
         List<InvalidRow> errors = new ArrayList<>();
         SequencedMap<CustomerId, List<Integer>> quantities = new LinkedHashMap<>();

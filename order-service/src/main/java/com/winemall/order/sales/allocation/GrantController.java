@@ -45,7 +45,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets staff give out bottles of an allocation. The user is looked up before the transaction.
+/// Lets staff grant bottles of an allocation. The user is looked up before the transaction.
 @RestController
 @RequestMapping("/api/sales/{id}/allocations")
 @Tag(name = "List")

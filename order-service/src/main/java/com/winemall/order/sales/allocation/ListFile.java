@@ -56,7 +56,7 @@ final class ListFile {
     }
 
     /// The columns of several wines are also found by the wines' titles. A choice of columns is
-    /// remembered only for the same wines in the same order.
+    /// saved only for the same wines in the same order.
     static ListFile of(Offer offer) {
         if (offer.items().size() == 1) {
             return OF_ONE_WINE;

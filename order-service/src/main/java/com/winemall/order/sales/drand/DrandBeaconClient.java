@@ -15,8 +15,8 @@ import org.springframework.web.client.RestClientException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Asks drand's relays in turn. Only the signature of an answer is used, and it is verified with
-/// the key that the ballot has named, so a relay can delay a draw but cannot change it.
+/// Queries drand's relays in order. Only the signature of a response is used, and it is verified
+/// with the key that the ballot has named, so a relay can delay a draw but cannot change it.
 @Component
 class DrandBeaconClient implements Beacon {
 

@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Changes the entries of ballots. Each change shares the lock that closing the list takes alone,
-/// so it is either in the list or refused.
+/// so it is either in the list or rejected.
 ///
 /// The email about an entry goes into the outbox with the entry's commit. Its customer therefore
 /// has a receipt, whatever happens to the row afterwards.
@@ -176,7 +176,8 @@ public class EnterBallotHandler {
         return refusal;
     }
 
-    /// Excludes an entry, and tells its customer why while that can still be taken back.
+    /// Excludes an entry, and sends its customer the reason while the exclusion can still be
+    /// reverted.
     ///
     /// @param staff the name of the operator
     public Optional<SaleRefusal> exclude(
@@ -209,7 +210,7 @@ public class EnterBallotHandler {
                             ticketOf(rules.now()),
                             rules.offer().first().plan().name(),
                             rules.now()),
-                    "ballot entry admitted again");
+                    "ballot entry readmitted");
         }
         return refusal;
     }

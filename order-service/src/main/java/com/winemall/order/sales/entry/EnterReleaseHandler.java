@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Admits customers to releases. Eligibility is checked first, and Redis decides the rest. A
-/// refusal therefore needs no database, unless the release admits earlier buyers, who have to be
+/// rejection therefore needs no database, unless the release admits earlier buyers, who have to be
 /// looked up.
 @Component
 public class EnterReleaseHandler {
@@ -74,10 +74,10 @@ public class EnterReleaseHandler {
                 .toList();
     }
 
-    /// Refuses the customers who have no admission if the release is sold out, and adds them to the
+    /// Rejects the customers who have no admission if the release is sold out, and adds them to the
     /// entry history.
     ///
-    /// @return the indexes of the refused entries
+    /// @return the indexes of the rejected entries
     public BitSet refuseIfSoldOut(SaleId release, List<BacklogEntry> backlog) {
         var refused = admissions.refuseIfSoldOut(release.value(), backlog);
         var now = clock.instant();
@@ -91,7 +91,7 @@ public class EnterReleaseHandler {
         return refused;
     }
 
-    /// Tells which of these entries of one release go on to its pool.
+    /// Determines which of these entries of one release go on to its pool.
     private Predicate<EnterSale> forPool(List<EnterSale> entries) {
         var earlier = earlierBuyers(entries);
         return entry ->
@@ -193,7 +193,7 @@ public class EnterReleaseHandler {
                 item.waves().of(entry.eligibility()));
     }
 
-    /// Returns the result for the customer, and adds a refusal to the entry history.
+    /// Returns the result for the customer, and adds a rejection to the entry history.
     private AdmissionResult told(EnterSale entry, AdmissionResult decided) {
         var answer =
                 decided instanceof AdmissionResult.Closed ? answerBeforeTheEnd(entry) : decided;
@@ -204,8 +204,8 @@ public class EnterReleaseHandler {
         return answer;
     }
 
-    /// Answers an entry to a closed pool. If an earlier request with the same key was admitted, its
-    /// answer may have been lost, so the admission is returned again.
+    /// Handles an entry to a closed pool. If an earlier request with the same key was admitted, its
+    /// response may have been lost, so the admission is returned again.
     private AdmissionResult answerBeforeTheEnd(EnterSale entry) {
         if (entry.key() == null) {
             return new AdmissionResult.Closed();
@@ -232,7 +232,7 @@ public class EnterReleaseHandler {
         history.add(entry.sale().id(), entry.customerId(), outcome, clock.instant());
     }
 
-    /// Returns null unless the history lists this refusal. [ReleaseAdmissionHandler] records
+    /// Returns null unless the history lists this rejection. [ReleaseAdmissionHandler] records
     /// admissions and waitlist positions, because those are stored even if their request fails.
     private static @Nullable EntryOutcome refusalOf(AdmissionResult answer) {
         return switch (answer) {

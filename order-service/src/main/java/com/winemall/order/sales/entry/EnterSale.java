@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param eligibility the customer attributes that determine the tier, if the release has tiers
 /// @param period the account can enter only releases that open within this period
-/// @param confirmedAt when the account's email address was confirmed; null if the token does not
-///   say
-/// @param mailbox the same for addresses that reach one mailbox; null if the token does not say
+/// @param confirmedAt when the account's email address was confirmed; null if the token lacks the
+///   claim
+/// @param mailbox the same for addresses that reach one mailbox; null if the token lacks the claim
 /// @param quantities the units by the id of their item; there is at least one, and none is 0
 /// @param acceptsFewer whether the customer takes fewer units if too few are left
-/// @param key a repeated request with the same key gets the same answer
+/// @param key a retry with the same key gets the same result
 /// @param ticket the entry queue ticket
 /// @param arrivedAt when the entry arrived at the gateway; null for now
 public record EnterSale(
@@ -40,7 +40,7 @@ public record EnterSale(
         return offer.first();
     }
 
-    /// Returns 0 if the customer does not ask for this wine.
+    /// Returns 0 if the customer does not request this wine.
     public int quantityOf(Sale item) {
         return quantities.getOrDefault(item.id(), 0);
     }

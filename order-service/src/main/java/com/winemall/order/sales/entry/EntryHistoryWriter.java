@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Adds refusals and waitlist positions to the [EntryHistoryRepository] in the background
+/// Adds rejections and waitlist positions to the [EntryHistoryRepository] in the background
 /// (write-behind), with one statement for all that are queued. It retries while the database is
 /// slow or down. No order depends on these rows: results that do not fit the queue are counted and
 /// dropped.
@@ -116,7 +116,7 @@ class EntryHistoryWriter extends Worker {
     }
 
     /// With this phase, the worker starts before the web server takes requests, and stops after the
-    /// server has answered the last one.
+    /// server has responded to the last one.
     @Override
     public int getPhase() {
         return 1;

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.entry;
 
-/// The answer to an entry to a release, as operators see it in the history of entries.
+/// The outcome of an entry to a release, as operators see it in the history of entries.
 public enum EntryOutcome {
     ADMITTED,
     WAITLISTED,

@@ -46,7 +46,7 @@ class PoolDriftCheck implements Comparison {
     }
 
     private static String text(PoolAudit.Side counts) {
-        return "%d free, %d held, %d sold, %d withdrawn and %d under way"
+        return "%d free, %d held, %d sold, %d withdrawn and %d in flight"
                 .formatted(
                         counts.free(),
                         counts.held(),

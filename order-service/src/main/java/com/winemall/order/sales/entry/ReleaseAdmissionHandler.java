@@ -83,8 +83,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
         this.cache = cache;
         this.sales = sales;
         // SaleChangeService is looked up lazily, because it depends on the pools, which depend on
-        // this
-        // class.
+        // this class.
         this.changes = changes;
         this.buyers = buyers;
         this.orders = orders;
@@ -97,7 +96,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
         this.clock = clock;
     }
 
-    /// Refuses customers who have deleted their accounts, for example while they were in a lottery.
+    /// Rejects customers who have deleted their accounts, for example while they were in a lottery.
     @Override
     public Map<Admission, String> admitted(List<Admission> all) {
         var former = buyers.whoLeft(all.stream().map(it -> new CustomerId(it.person())).toList());
@@ -268,7 +267,7 @@ class ReleaseAdmissionHandler implements PoolOwner {
                         .toList());
     }
 
-    /// A frame names no wine, so the page of several wines asks for its positions instead.
+    /// A frame names no wine, so the page of several wines fetches its positions instead.
     private boolean hasOneWine(UUID poolId) {
         return cache.findOffer(new SaleId(poolId)).filter(it -> it.items().size() == 1).isPresent();
     }

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 
 /// Reads product-service's replies about allotments. The same topic also has its replies about more
 /// time to pay and the reports of short orders and of winners' emails, which are passed on to the
-/// module of orders.
+/// orders module.
 @Component
 class ProductReplyListener implements PollListener<OrderReply> {
 

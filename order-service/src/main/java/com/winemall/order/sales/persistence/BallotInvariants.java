@@ -52,9 +52,9 @@ class BallotInvariants {
                 """);
     }
 
-    /// It reads the published lines themselves, as a verifier does. An order whose units are on
-    /// their way back is not published yet, and other rules find it if they never arrive. A lapse
-    /// must not follow staff involvement (ADR 123).
+    /// It reads the published lines themselves, as a verifier does. An order whose units are being
+    /// released is not published yet, and other rules find it if they never arrive. A lapse must
+    /// not follow staff involvement (ADR 123).
     @Bean
     Invariant outcomesTellWhatTheOrdersHave() {
         return new Invariant(

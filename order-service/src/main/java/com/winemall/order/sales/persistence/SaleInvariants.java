@@ -116,7 +116,7 @@ class SaleInvariants {
                     on ordered.id = admission.reference and ordered.sale_id = admission.item_id
                 where not coalesce(
                           case coalesce(admission.state, 'NONE')
-                              -- It grants an allocation request, or was refused when it should.
+                              -- It grants an allocation request, or was correctly rejected.
                               when 'NONE' then is_ended and ordered.status <> 'TIMEOUT'
                                   or exists (select from allocation_request where order_id = ordered.id)
                               when 'ADMITTED' then is_unpaid and ordered.status <> 'BACKORDERED'

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Asks the provider for the card of a paid order, compares the order with the others of its
+/// Fetches the card of a paid order from the provider, compares the order with the others of its
 /// release, and holds all that match. An order is compared after its commit, so of two that are
 /// paid at the same moment, at least one finds the other.
 @Component
@@ -62,7 +62,7 @@ class OrderReviewJob extends LeasedJob<ReviewRepository.Due> {
         return due.orderId();
     }
 
-    /// The other traits are compared even while the provider does not answer.
+    /// The other attributes are compared even while the provider does not respond.
     @Override
     protected void call(ReviewRepository.Due due) {
         boolean isCardKnown = due.isCardKnown() || lookUpCard(due);
@@ -85,7 +85,7 @@ class OrderReviewJob extends LeasedJob<ReviewRepository.Due> {
         }
         log.atWarn()
                 .addKeyValue("orderId", due.orderId())
-                .log("card not looked up; will be retried");
+                .log("card lookup failed; will be retried");
         return false;
     }
 

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/// Groups orders or entries that share a trait, directly or through others, with a union-find. It
-/// keeps only 64 bits of each hash, in arrays, because a ballot can have a million of them.
+/// Groups orders or entries that share an attribute, directly or through others, with a union-find.
+/// It keeps only 64 bits of each hash, in arrays, because a ballot can have a million of them.
 final class Relations<T> {
 
     private final List<T> members = new ArrayList<>();
@@ -27,7 +27,7 @@ final class Relations<T> {
         return members.size() - 1;
     }
 
-    /// A member may have several values of one trait.
+    /// A member may have several values of one attribute.
     ///
     /// @param hash the hash from [MatchAttribute], or null if the member has no such value
     void note(int member, MatchAttribute trait, @Nullable String hash) {

@@ -39,7 +39,7 @@ class ReviewRepository implements OrderBatchListener, PayerListener, RetentionPo
     private static final Duration KEPT_FOR = Duration.ofDays(90);
 
     /// Joins each paid order with the paid orders of other customers in the same release that share
-    /// a trait with it.
+    /// an attribute with it.
     private static final String MATCHES =
             """
             from order_review one

@@ -150,7 +150,7 @@ class AllocationActionHandler implements CustomerActionHandler {
     }
 
     /// Applies a rule to the caller's share. Customers who have neither a share nor an order are
-    /// refused before any lock is taken, so that they cannot make staff or the polling job wait.
+    /// rejected before any lock is taken, so that they cannot make staff or the polling job wait.
     private <R> R change(Sale allocation, CustomerId customer, Function<LockedShare, R> rule) {
         var offer = offerOf(allocation);
         if (offer.items().stream().noneMatch(it -> holdings(it, customer).include(customer))) {

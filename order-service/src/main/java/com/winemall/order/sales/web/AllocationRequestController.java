@@ -241,7 +241,7 @@ class AllocationRequestController {
                 case Outcome.NotFound _ ->
                         throw new ProblemException(
                                 SaleProblem.ALLOCATION_REQUEST_NOT_FOUND,
-                                "The customer may have withdrawn the request or left");
+                                "The customer may have withdrawn the request or deleted the account");
                 case Outcome.GrantedBefore(var before) ->
                         throw new ProblemException(
                                 SaleProblem.ALLOCATION_REQUEST_GRANTED,

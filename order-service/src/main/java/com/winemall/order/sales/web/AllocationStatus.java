@@ -6,8 +6,8 @@ import com.winemall.order.sales.core.sale.Sale;
 public enum AllocationStatus {
     /// Its units were requested from product-service.
     ALLOTTING,
-    /// product-service has too few units. Those that it has are earmarked, and the allocation asks
-    /// again later.
+    /// product-service has too few units. Those that it has are earmarked, and the allocation
+    /// retries later.
     SHORT,
     /// The allocation has its units, but the offers have not been sent yet.
     SCHEDULED,
@@ -18,7 +18,7 @@ public enum AllocationStatus {
     GRANTING,
     /// The remaining units are kept until staff decide about them.
     KEPT,
-    /// product-service was asked to take back the rest.
+    /// product-service is releasing the leftover units.
     RETURNING,
     CLOSED;
 

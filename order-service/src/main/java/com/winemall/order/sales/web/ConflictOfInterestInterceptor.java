@@ -24,10 +24,10 @@ import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/// Refuses the decisions of staff about a sale that they have entered, and records all others about
+/// Rejects the decisions of staff about a sale that they have entered, and records all others about
 /// a release, so that their makers cannot enter it afterwards. Each request that changes a sale or
 /// one of its orders is a decision unless it is marked with [NoStaffDecision] or [CustomerAction],
-/// so a new call needs no code for this.
+/// so a new endpoint needs no code for this.
 @Component
 class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
@@ -108,7 +108,7 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
         }
     }
 
-    /// Reads the id as Spring does for the controller, which refuses an invalid one.
+    /// Reads the id as Spring does for the controller, which rejects an invalid one.
     private static Optional<UUID> idIn(HttpServletRequest request) {
         try {
             return request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE)

@@ -6,16 +6,16 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import org.jspecify.annotations.Nullable;
 
-/// What a customer can ask of one sale. A release answers through its pool, an allocation through
-/// its list, and a ballot through its entries. All methods throw a [ProblemException] if the
-/// request is refused.
+/// A customer's requests to one sale. A release handles them through its pool, an allocation
+/// through its list, and a ballot through its entries. All methods throw a [ProblemException] if
+/// the request is rejected.
 interface CustomerActionHandler {
 
     EntryView entryOf(Sale sale, Caller caller);
 
     void leave(Sale sale, Caller caller);
 
-    /// Gives up one wine of an offer, and keeps the others.
+    /// Withdraws from one wine of an offer, and keeps the others.
     default void leaveItem(Sale item, Caller caller) {
         throw ProblemException.invalid("productId", "must be absent for this kind of sale");
     }

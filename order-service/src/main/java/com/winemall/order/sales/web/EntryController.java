@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /// A customer's entry to a sale. The gateway sends all new entries in batches to
-/// [EntryBatchController], which gives the answers that are described here.
+/// [EntryBatchController], which returns the responses that are described here.
 @RestController
 @RequestMapping("/api/sales/{id}/entries")
 class EntryController {

@@ -21,7 +21,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
-/// What customers are told about their entries.
+/// Maps the results of entries to HTTP responses.
 @Component
 class EntryResponseMapper {
 
@@ -31,7 +31,7 @@ class EntryResponseMapper {
         this.receipts = receipts;
     }
 
-    /// @throws ProblemException if the entry was refused
+    /// @throws ProblemException if the entry was rejected
     ResponseEntity<EntryView> of(Offer offer, AdmissionResult answer, Eligibility eligibility) {
         var release = offer.first();
         return switch (answer) {

@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Runs the code of an admission once before the first release of this instance, and stores
-/// nothing. The whole crowd would otherwise wait while the first batch loads classes, links lambdas
+/// nothing. All customers would otherwise wait while the first batch loads classes, links lambdas
 /// and builds serializers (ADR 51).
 @Component
 public class EntryWarmUpJob {

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets staff exclude entries of a ballot, and take that back until its list closes.
+/// Lets staff exclude entries of a ballot, and revert that until its list closes.
 @Tag(name = "Sale")
 @RestController
 @RequestMapping("/api/sales/{id}/exclusions/{customerId}")

@@ -37,8 +37,8 @@ import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /// Serves the statistics, the audit and the admission log of releases, and the published files of
-/// ballots. Operators can also see which customers hold unpaid units, and how each entry was
-/// answered.
+/// ballots. Operators can also see which customers hold unpaid units, and the outcome of each
+/// entry.
 @RestController
 @RequestMapping("/api/sales")
 class ReleaseReportController {

@@ -163,7 +163,7 @@ class SaleController {
                         request,
                         body,
                         () -> created(schedule(kind, plans, leftover, story)));
-        // A repeated request also waits, because its stored answer was created before the wait.
+        // A retry also waits, because its stored response was created before the wait.
         var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
         var offer =
                 running.awaitUnits(

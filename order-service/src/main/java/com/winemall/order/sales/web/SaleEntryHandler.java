@@ -36,7 +36,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Checks and answers all entries to sales.
+/// Validates and handles all entries to sales.
 @Component
 class SaleEntryHandler implements EntryApi<EnterSale> {
 
@@ -167,7 +167,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
         }
         quantities.values().removeIf(units -> units == 0);
         if (quantities.isEmpty()) {
-            throw ProblemException.invalid("items", "must ask for at least one unit");
+            throw ProblemException.invalid("items", "must request at least one unit");
         }
         return quantities;
     }
@@ -186,7 +186,7 @@ class SaleEntryHandler implements EntryApi<EnterSale> {
     }
 
     /// The order of arrival matters only in a release. Entries to the other kinds can wait for a
-    /// lock in PostgreSQL, and must not hold up a crowd meanwhile.
+    /// lock in PostgreSQL, and must not block a release's entries meanwhile.
     @Override
     public boolean isFirstCome(EnterSale entry) {
         return entry.sale().isRelease();

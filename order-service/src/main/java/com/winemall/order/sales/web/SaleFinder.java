@@ -81,7 +81,7 @@ public class SaleFinder {
         return offer;
     }
 
-    /// Checks that the rest of an allocation can go where the merchant wants it to.
+    /// Checks that the leftover units of an allocation can go where the merchant wants it to.
     ///
     /// @param path the leftover's field path in the request body
     /// @return the leftover with the item of the release that sells this wine

@@ -23,9 +23,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tells notification-service what reminders, announcements and webhooks say about a sale (ADR 67),
-/// and user-service which sales a customer takes part in (ADR 123). These paths have no route from
-/// outside, and they also answer in a shop that shows its sales only to adults.
+/// Provides notification-service with a sale's details for reminders, announcements and webhooks
+/// (ADR 67), and user-service with the sales that a customer takes part in (ADR 123). These paths
+/// have no route from outside, and they also respond in a shop that shows its sales only to adults.
 @RestController
 class SaleLookupController implements SaleLookupApi {
 
@@ -130,7 +130,7 @@ class SaleLookupController implements SaleLookupApi {
         return wanted.stream().map(offer -> lookup(offer, soldOut)).toList();
     }
 
-    /// Reads all pools at once. If Redis does not answer, the caller waits for only one timeout,
+    /// Reads all pools at once. If Redis does not respond, the caller waits for only one timeout,
     /// and the counts come from PostgreSQL.
     private List<SaleId> soldOut(List<Offer> wanted) {
         return views

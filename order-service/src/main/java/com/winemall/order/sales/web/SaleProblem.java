@@ -50,7 +50,7 @@ public interface SaleProblem {
     static ProblemException belowMinimum(int bottles) {
         return new ProblemException(
                 BELOW_MINIMUM,
-                "Ask for at least %d bottles".formatted(bottles),
+                "Request at least %d bottles".formatted(bottles),
                 Map.of("minimumBottles", bottles));
     }
 

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Turns sales, and the outcomes of commands to them, into answers.
+/// Turns sales, and the outcomes of commands to them, into responses.
 @Component
 public class SaleViewAssembler {
 
@@ -107,7 +107,7 @@ public class SaleViewAssembler {
 
     /// Returns the sale after a command that was carried out.
     ///
-    /// @throws ProblemException if there is no such sale, or the command was refused
+    /// @throws ProblemException if there is no such sale, or the command was rejected
     public Sale done(UUID id, Optional<Outcome> outcome) {
         return switch (outcome.orElseThrow(() -> SaleProblem.notFound(id))) {
             case Outcome.Done(var sale) -> sale;

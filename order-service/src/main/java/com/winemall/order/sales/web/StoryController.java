@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// A story is no part of [SaleView], because the gateway pushes that view to all open pages each
+/// A story is no part of [SaleView], because the gateway pushes that view to all connections each
 /// time a bottle is taken.
 @RestController
 class StoryController {

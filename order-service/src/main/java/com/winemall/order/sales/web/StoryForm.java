@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 record StoryForm(@Nullable @Valid StoryText text, @Nullable @Size(max = 80) String picture)
         implements StrictBody {
 
-    /// The document of a sale's page has the text in all languages, and a crowd downloads it.
+    /// The document of a sale's page has the text in all languages, and many visitors download it
+    /// at once.
     private static final int LENGTH_MAX = 2_000;
 
     /// @param path the story's field path in the request body

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
 import org.jspecify.annotations.Nullable;
 
 /// A new sale without `items` needs `productId` and `quantity`. This is a constraint, so that one
-/// answer lists these fields together with the other invalid ones.
+/// response lists these fields together with the other invalid ones.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @Constraint(validatedBy = WineOrItems.Validator.class)

@@ -13,7 +13,7 @@ import kotlinx.serialization.json.Json;
 import kotlinx.serialization.json.JsonKt;
 
 /// Answers of PortOne, each read by the types of its official client, `io.portone:server-sdk`
-/// 0.24.0, before a test uses it. Those refuse an answer that lacks a field.
+/// 0.24.0, before a test uses it. Those reject a response that lacks a field.
 final class PortOneAnswers {
 
     /// As the client does it: where one of several types is nested, its name counts as unknown.
@@ -140,7 +140,7 @@ final class PortOneAnswers {
                 .formatted(type, paymentId, total, total, total);
     }
 
-    /// Reads a request or an answer that must not have unknown fields.
+    /// Reads a request or a response that must not have unknown fields.
     static <T> T read(KSerializer<T> type, String json) {
         return Json.Default.decodeFromString(type, json);
     }

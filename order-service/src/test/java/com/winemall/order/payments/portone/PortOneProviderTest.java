@@ -65,7 +65,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.client.RestClient;
 
-/// Requests and answers are read by the types of PortOne's own client.
+/// Requests and responses are read by the types of PortOne's own client.
 class PortOneProviderTest {
 
     private static final OrderId ORDER = new OrderId(new UUID(0, 1));

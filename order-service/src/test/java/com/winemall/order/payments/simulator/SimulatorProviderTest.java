@@ -174,7 +174,7 @@ class SimulatorProviderTest {
         assertThat(provider.find(CHARGE)).isInstanceOf(Unknown.class);
     }
 
-    /// Spring 7.0 reports an error in the body of an answer with another exception than one before
+    /// Spring 7.0 reports an error in the body of a response with another exception than one before
     /// its headers.
     @Test
     void after_half_an_answer_the_result_is_unknown() {

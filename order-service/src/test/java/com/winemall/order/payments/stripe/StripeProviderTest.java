@@ -56,7 +56,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The answers have the fields of Stripe's public OpenAPI description (`stripe/openapi`, its
+/// The responses have the fields of Stripe's public OpenAPI description (`stripe/openapi`, its
 /// fixtures of 2026-07-29, API version 2026-07-29.dahlia) that its client and we read.
 class StripeProviderTest {
 

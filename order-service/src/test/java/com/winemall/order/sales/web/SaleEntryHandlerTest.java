@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SaleEntryHandlerTest {
 
-    /// Neither refusal needs anything but the caller.
+    /// Neither rejection needs anything but the caller.
     private final SaleEntryHandler entries =
             new SaleEntryHandler(
                     null,

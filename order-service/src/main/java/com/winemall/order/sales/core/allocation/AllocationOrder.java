@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param action the log action: TAKEN, GRANTED or GIVEN
 /// @param ordered the units with which the order was placed
-/// @param quantity the ordered units without those that the order has given up, once these are back
+/// @param quantity the ordered units without those that the order has released, once these are back
 ///   in the allotment; in the state WRITTEN_OFF, only those that are lost
 public record AllocationOrder(
         AllocationLogEntry.Action action,
@@ -26,7 +26,7 @@ public record AllocationOrder(
         return state != State.ENDED;
     }
 
-    /// Returns whether the order has ended, or has given units back.
+    /// Returns whether the order has ended, or has released units.
     public boolean hasGivenUp() {
         return !isLive() || quantity < ordered;
     }

@@ -26,7 +26,7 @@ public record Share(
     }
 
     /// Returns this share with its position and quantity in a new list. If the quantity changes, an
-    /// earlier refusal no longer counts, so the customer can decide again.
+    /// earlier decline no longer counts, so the customer can decide again.
     public Share listed(int at, int units) {
         return new Share(
                 customerId, at, units, requested, declined && units == quantity, false, hasLeft);

@@ -71,7 +71,7 @@ public record Ballot(
         RANKING,
         /// The winners get their orders.
         ORDERING,
-        /// The other entrants are told. From now on, units that come back go to the next lots.
+        /// The other entrants are notified. From now on, units that come back go to the next lots.
         TELLING,
         SERVING,
         DONE

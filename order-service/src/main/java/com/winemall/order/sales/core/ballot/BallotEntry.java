@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What one customer asks of a ballot.
+/// One customer's entry in a ballot.
 ///
 /// @param person the hash that stands for the customer in the published files
 /// @param units the units requested per item, in offer order; 0 for none

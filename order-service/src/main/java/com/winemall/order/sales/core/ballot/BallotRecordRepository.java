@@ -44,7 +44,7 @@ public interface BallotRecordRepository {
 
     void append(BallotFileKind file, List<String> lines);
 
-    /// Stores the lots of the next places. Each entry that asks for the wine and is neither
+    /// Stores the lots of the next places. Each entry that requests the wine and is neither
     /// withdrawn nor excluded has a lot, whose score is the [Lottery#hash(String)] of
     /// `seed:person`.
     ///

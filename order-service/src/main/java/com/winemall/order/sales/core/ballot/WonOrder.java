@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param writtenOff the units removed from the order and not restocked
 /// @param shopsFault the units removed through no choice of the customer
 /// @param givenUp the units refunded at the customer's request
-/// @param unitsKept the units that product-service has not taken back from the order
+/// @param unitsKept the units that product-service has not released from the order
 /// @param isTouched whether the order expired after staff or an API key had touched it, its money
 ///   or its customer's account (ADR 123)
 public record WonOrder(
@@ -31,7 +31,7 @@ public record WonOrder(
         return status.isEnded() ? 0 : quantity;
     }
 
-    /// Returns whether the units that the order has given up can go to another lot.
+    /// Returns whether the units that the order has released can go to another lot.
     public boolean isSettled() {
         return unitsKept == held() + writtenOff;
     }

@@ -42,11 +42,11 @@ sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRul
         return false;
     }
 
-    /// Checks a new plan against what the customers have been told.
+    /// Checks a new plan against the terms that customers have seen.
     Optional<SaleRefusal> whyNotChangedTo(SalePlan next);
 
     /// Takes over a checked plan after the units were requested. The quantity stays as it is until
-    /// product-service has answered.
+    /// product-service has replied.
     Optional<SaleRefusal> adjustTo(SalePlan next);
 
     /// An operator opens the sale before its start.
@@ -69,15 +69,15 @@ sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRul
     /// Returns whether the ended sale has to keep its units because of its orders.
     boolean awaitsOrders();
 
-    /// Returns the units that could be kept for staff or transferred. The rest of a release always
-    /// goes back to the stock.
+    /// Returns the units that could be kept for staff or transferred. The leftover units of a
+    /// release always go back to the stock.
     default int free() {
         return 0;
     }
 
-    /// product-service has taken the rest back.
+    /// product-service has released the leftover units.
     default void returned(int units) {}
 
-    /// Takes back what customers were offered, because the sale is deleted.
+    /// Withdraws the offers to customers, because the sale is deleted.
     Optional<SaleRefusal> withdraw(String staff);
 }

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Collects what the items of an allocation have to tell their customers in one transaction, so
-/// that a customer gets one email about all wines.
+/// Collects the notices of an allocation's items in one transaction, so that a customer gets one
+/// email about all wines.
 final class AllocationEmailCollector {
 
     private final LockedOffer offer;

@@ -71,8 +71,9 @@ public final class AllocationRules implements AdmissionRules {
                 : Optional.empty();
     }
 
-    /// Replaces the list. Customers whose quantity changes after the offers were sent are told. A
-    /// customer who is left out keeps what was ordered, and can neither take nor request any more.
+    /// Replaces the list. Customers whose quantity changes after the offers were sent are notified.
+    /// A customer who is left out keeps what was ordered, and can neither take nor request any
+    /// more.
     ///
     /// @param quantities a column of a [NewAllocationList] that [#whyNotReplacedBy] has accepted
     void replace(SequencedMap<CustomerId, Integer> quantities, String staff) {
@@ -150,7 +151,7 @@ public final class AllocationRules implements AdmissionRules {
 
     // The steps of the sale's life.
 
-    /// An allocation needs its units from the start, because staff may give some by hand.
+    /// An allocation needs its units from the start, because staff may grant some manually.
     @Override
     public Instant allotsAt() {
         return Instant.EPOCH;

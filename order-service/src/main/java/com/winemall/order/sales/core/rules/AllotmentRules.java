@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Asks product-service for the units of a sale, and applies its replies. A repeated command has
+/// Requests the units of a sale from product-service, and applies its replies. A resent command has
 /// the same id.
 public record AllotmentRules(LockedSale sale) {
 
@@ -40,8 +40,7 @@ public record AllotmentRules(LockedSale sale) {
         }
     }
 
-    /// Asks product-service again for the units that the sale should have, because that service has
-    /// lost the first request.
+    /// Requests the sale's units again, because product-service has lost the first request.
     public void repeatRequest() {
         switch (sale.status) {
             case SCHEDULED -> {
@@ -60,8 +59,8 @@ public record AllotmentRules(LockedSale sale) {
         }
     }
 
-    /// Returns the command that tells product-service what an allocation has promised, if the rules
-    /// of this transaction may have changed that. After the end, only orders have a claim.
+    /// Returns the command that reports to product-service what an allocation has promised, if the
+    /// rules of this transaction may have changed that. After the end, only orders have a claim.
     public Optional<AllotmentCommand> promise() {
         if (sale.effects.log().isEmpty() || !sale.status.hasUnits()) {
             return Optional.empty();
@@ -73,7 +72,8 @@ public record AllotmentRules(LockedSale sale) {
 
     /// Applies a reply of product-service.
     ///
-    /// @return false if it is repeated or answers an earlier request; nothing has changed then
+    /// @return false if it is a duplicate or replies to an earlier request; nothing has changed
+    ///   then
     public boolean apply(AllotmentReply reply) {
         if (!awaits(reply)) {
             return false;
@@ -131,7 +131,7 @@ public record AllotmentRules(LockedSale sale) {
     }
 
     /// The larger number counts, because replies can arrive out of order. While units are missing,
-    /// the sale asks again now and then, in case the news of more units is lost.
+    /// the sale resends its request periodically, in case the reply about more units is lost.
     private void earmarked(int units) {
         sale.available = sale.available == null ? units : Math.max(sale.available, units);
         if (sale.available < sale.plan.quantity()) {
@@ -169,7 +169,7 @@ public record AllotmentRules(LockedSale sale) {
         if (sale.status == SaleStatus.ALLOTTING) {
             sale.status = SaleStatus.SCHEDULED;
             sale.opensAt = opening();
-            // The news of more units will carry the id of this command.
+            // The reply about more units will carry the id of this command.
             sale.effects.commands().add(earmarkStock());
             dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
         } else {

@@ -75,8 +75,8 @@ final class BallotOrderAllocator {
         return hasChanged || placeOrders();
     }
 
-    /// Returns a negative number for the units that lots without orders have to give back. A unit
-    /// is free only when the published outcomes say so.
+    /// Returns a negative number for the units that lots without orders have to release. A unit is
+    /// free only when the published outcomes say so.
     private int freeUnits(LockedSale item) {
         var claims = records.claimsOn(item.id);
         int unclaimed = unitsOf(item) - claims.ordered() - claims.awaitingOrders();

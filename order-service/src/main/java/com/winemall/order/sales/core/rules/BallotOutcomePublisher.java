@@ -161,8 +161,8 @@ final class BallotOutcomePublisher {
                         stage, held, order.writtenOff(), order.shopsFault(), order.givenUp()));
     }
 
-    /// The orders of a deleted account end as if their customer had cancelled them. The file tells
-    /// these apart, because staff can delete accounts.
+    /// The orders of a deleted account end as if their customer had cancelled them. The file
+    /// distinguishes these, because staff can delete accounts.
     private BallotOutcome endOf(BallotLot lot, WonOrder order, int units) {
         var reason = Objects.requireNonNull(order.reason());
         return switch (reason) {

@@ -99,7 +99,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
                         "The ballot has opened: only the end, the payment window, the payment methods and the quantity can change");
     }
 
-    /// A change that also asks for more units is repeated when they have come.
+    /// A change that also requests more units is applied again when they have arrived.
     @Override
     public Optional<SaleRefusal> adjustTo(SalePlan next) {
         if (next.quantity() <= sale.plan.quantity()) {
@@ -122,7 +122,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
         }
         if (!records().progress().hasBeenDrawn()) {
             return SaleRefusal.wrongStatus(
-                    "Entrants are waiting for the draw; cancel the ballot instead, which tells them");
+                    "Entrants are waiting for the draw; cancel the ballot instead, which notifies them");
         }
         return records().waitingLots(sale.id, SalePlan.PER_CUSTOMER_MAX, 1).isEmpty()
                         && records().claimsOn(sale.id).awaitingOrders() == 0

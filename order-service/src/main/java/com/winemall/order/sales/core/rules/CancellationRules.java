@@ -26,9 +26,9 @@ public record CancellationRules(LockedSale sale) {
     /// busy.
     private static final Duration STEP_PAUSE = Duration.ofSeconds(1);
 
-    /// Closes the sale, and lets the polling job cancel its orders and tell its customers. All its
-    /// units go back to the stock. A repeated cancellation keeps the first message, cancels what
-    /// can be cancelled by then, and tells no customer twice.
+    /// Closes the sale, and lets the polling job cancel its orders and notify its customers. All
+    /// its units go back to the stock. A repeated cancellation keeps the first message, cancels
+    /// what can be cancelled by then, and notifies no customer twice.
     public void cancel(String message) {
         sale.cancellation =
                 sale.cancellation == null
@@ -113,7 +113,7 @@ public record CancellationRules(LockedSale sale) {
             return Optional.of(new SaleRefusal.IsTargetRelease());
         }
         if (sale.cancellation != null && !sale.cancellation.isFinished()) {
-            // Its customers have yet to be told.
+            // Its customers have yet to be notified.
             return Optional.of(new SaleRefusal.StillOpen());
         }
         var refusal = sale.admission.withdraw(staff);

@@ -7,17 +7,17 @@ import com.winemall.order.sales.core.sale.SaleTimes;
 import java.util.Optional;
 
 /// Takes a sale from its end to the return of its units: it waits for the orders of all admissions,
-/// grants allocation requests, and hands out the rest.
+/// grants allocation requests, and distributes the leftover units.
 public record ClosingRules(LockedSale sale) {
 
     /// Chooses where the units go that neither admissions nor allocation requests have taken.
     public Optional<SaleRefusal> choose(Leftover next) {
         if (sale.hasReturnedUnits()) {
-            return SaleRefusal.wrongStatus("The rest has left the sale");
+            return SaleRefusal.wrongStatus("The leftover units have left the sale");
         }
         if (sale.cancellation != null) {
             return SaleRefusal.wrongStatus(
-                    "The sale was cancelled, so its rest goes back to the stock");
+                    "The sale was cancelled, so its leftover units return to stock");
         }
         sale.leftover = next;
         reconsiderKeptUnits();
@@ -33,8 +33,8 @@ public record ClosingRules(LockedSale sale) {
         }
     }
 
-    /// Units that an allocation has asked for are also meant for its requests, so it waits for
-    /// them. A closed pool cannot grow; such units go back with the rest.
+    /// Units that an allocation has requested are also meant for its requests, so it waits for
+    /// them. A closed pool cannot grow; such units are returned with the leftover units.
     void keepClosing() {
         if (sale.admission.storesAdmissionsLater()) {
             sale.growsTo = null;
@@ -58,8 +58,8 @@ public record ClosingRules(LockedSale sale) {
         }
     }
 
-    /// A release cannot take the rest of an allocation while it is getting its own units, or after
-    /// its end.
+    /// A release cannot take the leftover units of an allocation while it is getting its own units,
+    /// or after its end.
     void handOutRest() {
         new PosSaleRules(sale).follow();
         boolean isGranting = sale.cancellation == null && sale.grantPolicy.grant();

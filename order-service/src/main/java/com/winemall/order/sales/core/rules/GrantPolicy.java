@@ -1,6 +1,6 @@
 package com.winemall.order.sales.core.rules;
 
-/// How the rest of an ended sale goes to customers who have requested more.
+/// How the leftover units of an ended sale go to customers who have requested more.
 sealed interface GrantPolicy permits OldestRequestFirst, RequestsInListOrder, BallotRules {
 
     /// Places orders for requests. It is called again and again while the sale is SETTLED.
@@ -8,6 +8,6 @@ sealed interface GrantPolicy permits OldestRequestFirst, RequestsInListOrder, Ba
     /// @return whether the sale has to keep its units for further requests
     boolean grant();
 
-    /// The rest leaves the sale, so it grants no more requests.
+    /// The leftover units leave the sale, so it grants no more requests.
     default void end() {}
 }

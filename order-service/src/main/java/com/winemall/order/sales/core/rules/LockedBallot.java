@@ -30,7 +30,7 @@ public final class LockedBallot {
 
     private static final Cursor START = Ballot.NEW.cursor();
 
-    /// A ballot waits for days, so it looks for work this many times less often than an ended sale.
+    /// A ballot waits for days, so it polls this many times less often than an ended sale.
     private static final int IDLE_INTERVALS = 5;
 
     /// A winner's email that is stuck holds up the other entrants' emails only for this long.
@@ -79,7 +79,7 @@ public final class LockedBallot {
         return store();
     }
 
-    /// Looks again later, because the shop has stopped selling.
+    /// Checks again later, because the shop has stopped selling.
     public Ballot postpone() {
         idle();
         return store();
@@ -144,7 +144,7 @@ public final class LockedBallot {
         records.append(BallotFileKind.LIST, file.added());
     }
 
-    /// Sends the signed hash to the entrants, at the pace of [#tell].
+    /// Sends the signed hash to the entrants, at the rate of [#tell].
     private void announceList() {
         var entries = records.entries(cursor.after(), sizes.notices());
         if (entries.isEmpty()) {
@@ -238,7 +238,7 @@ public final class LockedBallot {
                                 file.lastHash());
     }
 
-    /// Orders go before the news for the other entrants.
+    /// Orders go before the notices to the other entrants.
     private void serve() {
         if (orders.handOut()) {
             return;
@@ -295,7 +295,7 @@ public final class LockedBallot {
         }
     }
 
-    /// Tells a winner in the published result that the shop has lost bottles of the win.
+    /// Notifies a winner in the published result that the shop has lost bottles of the win.
     private void tellOfLoss(BallotLot lot) {
         var item = offer.item(lot.itemId());
         first.effects

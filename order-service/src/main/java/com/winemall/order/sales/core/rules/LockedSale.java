@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// polling job are decided here; the other rules are grouped by their subject. The kinds of sales
 /// differ only in their [AdmissionRules] and their [GrantPolicy].
 ///
-/// The caller stores [#current] and the [#effects]. A rule that refuses has changed nothing.
+/// The caller stores [#current] and the [#effects]. A rule that returns a rejection has changed
+/// nothing.
 public final class LockedSale {
 
     final LockedOffer offer;
@@ -116,7 +117,7 @@ public final class LockedSale {
         throw new IllegalStateException(id + " is not an allocation, and has no list");
     }
 
-    /// Asks for the units of a new sale at once, so that no other buyer gets them.
+    /// Requests the units of a new sale at once, so that no other buyer gets them.
     public void schedule() {
         admission.planned();
         requests++;
@@ -136,7 +137,8 @@ public final class LockedSale {
     }
 
     /// Admits no more customers. Those who were admitted keep their orders. Closing a closed sale
-    /// asks product-service again, which lets an operator free units that it has kept by mistake.
+    /// resends the command to product-service, which lets an operator free units that it has kept
+    /// by mistake.
     public void close() {
         switch (status) {
             case SCHEDULED, ALLOTTING, OPEN -> {
@@ -153,7 +155,7 @@ public final class LockedSale {
         return earlier(dueAt == null ? Instant.MAX : dueAt, stepAt == null ? Instant.MAX : stepAt);
     }
 
-    /// Takes the step that is due first, or repeats a request that was not answered. A step of the
+    /// Takes the step that is due first, or resends a request that got no reply. A step of the
     /// cancellation gets a transaction of its own, because it locks orders, and other transactions
     /// lock orders before pools.
     public void handleDue() {

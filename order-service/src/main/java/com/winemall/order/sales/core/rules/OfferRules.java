@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// The merchant's commands to all items of an offer, which keep their shared terms equal (ADR 91).
-/// An item can refuse after an earlier one has changed, so the caller rolls back after a refusal.
+/// An item can reject a command after an earlier one has changed, so the caller rolls back after a
+/// rejection.
 public record OfferRules(LockedOffer offer) {
 
     /// @param plans the plans for all items of the updated offer, in order
@@ -35,8 +36,8 @@ public record OfferRules(LockedOffer offer) {
                 return SaleRefusal.wrongStatus("A wine that was cancelled cannot change");
             }
         }
-        // A change that asks for more units is repeated when they have come. Until then, only an
-        // allocation takes over the other terms.
+        // A change that requests more units is applied again when they have arrived. Until then,
+        // only an allocation takes over the other terms.
         var growing =
                 changing.stream()
                         .filter(it -> it.status == SaleStatus.OPEN && !it.stored().isAllocation())
@@ -81,8 +82,7 @@ public record OfferRules(LockedOffer offer) {
         }
         for (var removed : offer.keepOnly(arranged)) {
             // It becomes a deleted offer of its own, whose polling job returns its units. Its
-            // position
-            // tells that it was never an offer to the outside.
+            // position shows that it was never an offer to the outside.
             removed.item = new Sale.Item(removed.id, removed.item.position());
             var refusal = removed.cancelling().delete(staff);
             if (refusal.isPresent()) {
@@ -158,7 +158,7 @@ public record OfferRules(LockedOffer offer) {
         return running.isEmpty() ? offer.items() : running;
     }
 
-    /// Stops at the first refusal.
+    /// Stops at the first rejection.
     private Optional<SaleRefusal> each(
             List<LockedSale> items, Function<LockedSale, Optional<SaleRefusal>> rule) {
         for (var item : items) {

@@ -10,10 +10,10 @@ import com.winemall.order.sales.core.shares.RoundRobin;
 import java.util.List;
 import java.util.Objects;
 
-/// The requests of a release get one unit each in turn, beginning with the oldest request. Each
-/// request has one turn and gets at most one order. While requests are open, the release also waits
-/// for the units of orders that may end unpaid. Staff can grant the remaining requests later, from
-/// the stock.
+/// The requests of a release get units round-robin, beginning with the oldest request. Each request
+/// has one turn and gets at most one order. While requests are open, the release also waits for the
+/// units of orders that may end unpaid. Staff can grant the remaining requests later, from the
+/// stock.
 record OldestRequestFirst(LockedSale sale) implements GrantPolicy {
 
     @Override

@@ -84,7 +84,7 @@ public record PlanRules(LockedSale sale) {
                     "The sale is only planned: lower its quantity, then correct the stock");
         }
         if (sale.hasReturnedUnits()) {
-            return SaleRefusal.wrongStatus("The rest has left the sale; correct the stock instead");
+            return SaleRefusal.wrongStatus("The leftover units have left the sale; correct the stock instead");
         }
         var refusal = shrinkTo(sale.shrinkage.writingOff(units, reason, sale.now));
         if (refusal.isEmpty() && sale.status == SaleStatus.OPEN) {

@@ -53,7 +53,7 @@ final class ReleaseRules implements AdmissionRules {
         return taken > sale.plan.quantity() - fewerUnits
                 ? Optional.of(new SaleRefusal.LessThanPromised(taken))
                 : SaleRefusal.wrongStatus(
-                        "The release has ended; correct the stock once its rest is back");
+                        "The release has ended; correct the stock once its leftover units are returned");
     }
 
     /// Returns 0 for a closed pool, because that keeps its quantity.
@@ -81,8 +81,8 @@ final class ReleaseRules implements AdmissionRules {
                         "Customers have seen the plan: only the end, the payment window, the payment methods and the quantity can change");
     }
 
-    /// A change that also asks for more units is repeated when they have come, so that it has no
-    /// effect if they are refused.
+    /// A change that also requests more units is applied again when they have arrived, so that it
+    /// has no effect if they are rejected.
     @Override
     public Optional<SaleRefusal> adjustTo(SalePlan next) {
         if (next.quantity() > sale.plan.quantity()) {
@@ -104,7 +104,7 @@ final class ReleaseRules implements AdmissionRules {
         }
         if (sale.opensAt.isAfter(sale.now.plus(SaleTimes.ALLOTMENT_LEAD))) {
             return SaleRefusal.wrongStatus(
-                    "Customers have been told until when they can enter the lottery");
+                    "The lottery's entry deadline has been announced");
         }
         return pools().isPaused(sale.id)
                 ? SaleRefusal.wrongStatus("The release is paused; resume it instead")

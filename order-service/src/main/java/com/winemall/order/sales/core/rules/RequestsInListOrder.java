@@ -3,9 +3,9 @@ package com.winemall.order.sales.core.rules;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
 
-/// The requests of an allocation get one unit each in turn, in the order of the merchant's list, so
-/// asking early is no advantage. Units that come back from unpaid orders are dealt in the same way,
-/// so a request may get several orders.
+/// The requests of an allocation get units round-robin, in the order of the merchant's list, so an
+/// early request is no advantage. Units that come back from unpaid orders are dealt in the same
+/// way, so a request may get several orders.
 record RequestsInListOrder(LockedSale sale, AllocationRules list) implements GrantPolicy {
 
     @Override

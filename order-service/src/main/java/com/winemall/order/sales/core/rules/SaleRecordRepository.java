@@ -37,7 +37,7 @@ public interface SaleRecordRepository {
     /// @param after the pagination cursor, or null for the first page
     List<CustomerId> participants(@Nullable UUID after, int max);
 
-    /// Returns whether an allocation is going to transfer its rest to this sale.
+    /// Returns whether an allocation is going to transfer its leftover units to this sale.
     boolean isTargetRelease();
 
     /// Reads the status of another sale without locking it.
@@ -62,6 +62,6 @@ public interface SaleRecordRepository {
     /// @param sent the shipped or collected orders, which cannot be cancelled
     record OrderCounts(int open, int cancelled, List<OrderId> sent) {}
 
-    /// @param mayGrow whether orders are unpaid, or are giving their units back
+    /// @param mayGrow whether orders are unpaid, or are releasing their units
     record UnitsLeft(int free, boolean mayGrow) {}
 }

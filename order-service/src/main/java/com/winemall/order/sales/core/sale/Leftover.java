@@ -27,7 +27,7 @@ public record Leftover(
     public enum Destination {
         SALE,
         RELEASE,
-        /// They stay set aside: staff give them by hand, or choose another destination.
+        /// They stay set aside: staff grant them manually, or choose another destination.
         STAFF
     }
 }

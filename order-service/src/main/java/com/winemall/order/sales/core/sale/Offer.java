@@ -32,8 +32,8 @@ public record Offer(List<Sale> items) {
         return offers.values().stream().map(Offer::new).toList();
     }
 
-    /// Returns the answer for a customer who is not on the list of an allocation. Before the offers
-    /// are sent, all customers get the same answer, so it does not tell who is on the list.
+    /// Returns the rejection for a customer who is not on the list of an allocation. Before the
+    /// offers are sent, all customers get the same one, so it does not reveal who is on the list.
     public SaleRefusal refusalWithoutShare(Instant now) {
         var plan = first().plan();
         return items.stream().allMatch(it -> it.offers().sentAt() == null)
@@ -93,7 +93,8 @@ public record Offer(List<Sale> items) {
         return byTime.sequencedValues().getLast();
     }
 
-    /// Returns the merchant's last words if all items were cancelled, and otherwise null.
+    /// Returns the merchant's last cancellation message if all items were cancelled, and otherwise
+    /// null.
     public @Nullable String cancellationMessage() {
         var last = cancelledLast();
         return last.isEmpty() ? null : last.getFirst().cancellationMessage();

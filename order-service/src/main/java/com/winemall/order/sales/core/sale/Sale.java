@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// @param wine the wine's title for emails; null until the units are allotted
 /// @param unitMl the millilitres in one unit; absent as long as the title is
 /// @param opensAt the actual start, which an operator may bring forward
-/// @param requests how often it has asked product-service for units; part of each command's id
-/// @param growsTo the larger quantity that it has asked for, until product-service has answered
-/// @param available the units that product-service had for it at its last answer. It is absent
-///   until a new plan is answered, and once the units are allotted
+/// @param requests how often it has requested units from product-service; part of each command's id
+/// @param growsTo the larger quantity that it has requested, until product-service has replied
+/// @param available the units that product-service had for it in its last reply. It is absent until
+///   the reply to a new plan, and once the units are allotted
 /// @param dueAt when `LockedSale.handleDue` has something to do next
 /// @param deletedAt when the sale was soft-deleted, or null
 public record Sale(
@@ -73,7 +73,7 @@ public record Sale(
                 : Math.max(0, plan.quantity() - available);
     }
 
-    /// Returns whether product-service has not answered its last request for units yet.
+    /// Returns whether product-service has not replied to its last request for units yet.
     public boolean awaitsUnits() {
         return status == SaleStatus.ALLOTTING
                 || growsTo != null
@@ -132,7 +132,7 @@ public record Sale(
         return LineItem.ofItem(id, plan.productId(), quantity);
     }
 
-    /// Returns the merchant's words if the sale was cancelled, and otherwise null.
+    /// Returns the merchant's message if the sale was cancelled, and otherwise null.
     public @Nullable String cancellationMessage() {
         return cancellation == null ? null : cancellation.message();
     }
@@ -167,7 +167,7 @@ public record Sale(
     /// @param position the 0-based item index
     public record Item(SaleId offerId, int position) {}
 
-    /// What the customers on the list of an allocation were told.
+    /// The state of the offers to the customers on the list of an allocation.
     ///
     /// @param sentAt when the offers were sent; null until then
     /// @param ticket the notice counter, which keeps distinct notices from being deduplicated

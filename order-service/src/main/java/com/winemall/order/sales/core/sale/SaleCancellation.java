@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The merchant has cancelled a sale. Its orders are cancelled and its customers are told in steps
-/// of one transaction each, so that any instance can go on after a crash.
+/// The merchant has cancelled a sale. Its orders are cancelled and its customers are notified in
+/// steps of one transaction each, so that any instance can go on after a crash.
 ///
-/// @param message the merchant's words to the customers
-/// @param toldUntil the id of the last customer who was told
-/// @param told how many customers were told
+/// @param message the merchant's message to the customers
+/// @param toldUntil the id of the last customer who was notified
+/// @param told how many customers were notified
 /// @param dueAt when the next step is due; absent once the cancellation is finished
 public record SaleCancellation(
         String message,

@@ -26,7 +26,7 @@ public sealed interface SaleRefusal {
     /// @param bottles the least that this customer has to order
     record FewerThanTheMinimum(int bottles) implements SaleRefusal {}
 
-    /// The units of an order that has just ended are on their way back.
+    /// The units of an order that has just ended are being released.
     record NotBackYet() implements SaleRefusal {}
 
     record KeyReused() implements SaleRefusal {}
@@ -55,10 +55,10 @@ public sealed interface SaleRefusal {
     record HasCustomers() implements SaleRefusal {}
 
     /// The sale cannot be deleted yet, because it may be admitting customers, or because its
-    /// cancellation has yet to tell them.
+    /// cancellation has yet to notify them.
     record StillOpen() implements SaleRefusal {}
 
-    /// An allocation is going to transfer its rest to this release.
+    /// An allocation is going to transfer its leftover units to this release.
     record IsTargetRelease() implements SaleRefusal {}
 
     static Optional<SaleRefusal> againstEntrants(String term, String what) {

@@ -5,19 +5,19 @@ package com.winemall.order.sales.core.sale;
 public enum SaleStatus {
     /// The sale is planned. Its units are earmarked, as far as there are any.
     SCHEDULED,
-    /// The sale has asked product-service for its allotment.
+    /// The sale has requested its allotment from product-service.
     ALLOTTING,
     /// The sale has its units, and admits customers from `opensAt` until its end.
     OPEN,
     /// The sale admits no more customers. A release is still storing earlier admissions, or an
-    /// allocation waits for units that it has asked for.
+    /// allocation waits for units that it has requested.
     CLOSING,
     /// All admissions are orders. The sale keeps the rest of its units for its allocation requests,
     /// and while orders may still take or return some.
     SETTLED,
-    /// The rest of an allocation waits for a decision of staff.
+    /// The leftover units of an allocation wait for a decision of staff.
     KEPT,
-    /// The sale has asked product-service to take the rest back.
+    /// The sale has requested that product-service release its leftover units.
     RETURNING,
     CLOSED;
 

@@ -9,10 +9,10 @@ public final class SaleTimes {
     /// A release requests its allotment this long before its start.
     public static final Duration ALLOTMENT_LEAD = Duration.ofSeconds(5);
 
-    /// A request for which there were too few units is repeated after this delay.
+    /// A request for which there were too few units is retried after this delay.
     public static final Duration ALLOTMENT_RETRY_DELAY = Duration.ofSeconds(30);
 
-    /// A request that product-service has not answered is repeated after this time.
+    /// A request without a reply from product-service is resent after this time.
     public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
     /// An ended sale checks at this interval whether it can return its units.

@@ -3,7 +3,7 @@ package com.winemall.order.sales.core.sale;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The units that a sale has given up since it got its allotment (ADR 58). The plan's quantity is
+/// The units that have left a sale since it got its allotment (ADR 58). The plan's quantity is
 /// without them, and the quantities in messages of product-service include them.
 ///
 /// @param givenBack the units returned to stock
@@ -29,7 +29,7 @@ public record Shrinkage(
         return givenUp() + taken;
     }
 
-    /// Returns the units that the sale has given up by its own decision.
+    /// Returns the units that the sale has returned or written off.
     public int givenUp() {
         return givenBack + writtenOff;
     }

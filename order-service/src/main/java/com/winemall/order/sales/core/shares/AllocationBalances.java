@@ -120,7 +120,7 @@ public final class AllocationBalances {
         return allocation.plan().quantity() - promised;
     }
 
-    /// Whether every order is paid, or has given its units back.
+    /// Whether every order is paid, or has released its units.
     public boolean isSettled() {
         return units(it ->
                 it.state() == AllocationOrder.State.UNPAID

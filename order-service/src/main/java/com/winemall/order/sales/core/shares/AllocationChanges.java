@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Changes the holdings of an allocation, and notes each change among the effects to be stored.
+/// Changes the holdings of an allocation, and records each change among the effects to be stored.
 public record AllocationChanges(
         SaleEffects effects, SaleContext context, Supplier<AllocationBalances> source) {
 
@@ -61,7 +61,7 @@ public record AllocationChanges(
         return noteDraw(action, order, quantity, null, staff);
     }
 
-    /// The caller has to note a draw in the list of each line's wine.
+    /// The caller has to log a draw in the list of each line's wine.
     Order place(CustomerId customer, List<LineItem> lines, Placement.Terms terms) {
         var id = new OrderId(context.ids().get());
         var order = Order.ofSale(id, customer, lines, terms, context.orderTimes(), context.now());

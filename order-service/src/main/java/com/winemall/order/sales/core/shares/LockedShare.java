@@ -43,10 +43,10 @@ public final class LockedShare {
     }
 
     /// Places one order for units of the share, or for none of them. The customer can take those
-    /// again that the order gives back.
+    /// again that the order releases.
     ///
     /// @param quantities the non-zero quantities by item ID; never empty
-    /// @param key a repeated request with the same key gets the same order
+    /// @param key a retry with the same key gets the same order
     /// @return the draw of the order's first line
     public AllocationOrderResult take(Map<SaleId, Integer> quantities, @Nullable String key) {
         Predicate<AllocationOrder> hasKey = it -> key != null && key.equals(it.requestKey());

@@ -916,12 +916,12 @@ class BallotTest {
                 plan.ballot());
     }
 
-    /// Returns the term because of which the plan is refused.
+    /// Returns the term because of which the plan is rejected.
     private String worsenedBy(SalePlan next) {
         return ((SaleRefusal.AgainstEntrants) replan(next).orElseThrow()).term();
     }
 
-    /// A person can ask for three units of each wine, and has to ask for four bottles.
+    /// A person can request three units of each wine, and has to request four bottles.
     private void plan(int... quantities) {
         var terms = new BallotTerms(ENTRIES_END, CLOSING, DRAW, winsMax, beacon);
         List<Sale> items = new ArrayList<>();
