@@ -1,4 +1,4 @@
-# The secret is public: the service refuses it unless this profile is active. Delays are short, for demos.
+# The secret is public: the service rejects it unless this profile is active. Delays are short, for demos.
 winemall:
   replenishment:
     retry-delays: [500ms, 1s, 3s, 9s]

@@ -12,5 +12,5 @@ resilience4j.circuitbreaker.instances.supplier:
   failure-rate-threshold: 60
   wait-duration-in-open-state: 3s
   permitted-number-of-calls-in-half-open-state: 2
-  # The supplier answered: it does not want this order.
+  # A 4xx response rejects one order, and is not an outage.
   ignore-exceptions: org.springframework.web.client.HttpClientErrorException

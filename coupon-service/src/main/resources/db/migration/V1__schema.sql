@@ -16,7 +16,7 @@ create table campaign (
     closed_at        timestamptz,
     closed_by        uuid,
     closed_reason    text,
-    -- From this time on, the coupons that were given out are invalid, too. It is also valid_until.
+    -- From this time on, the coupons that were assigned are invalid, too. It is also valid_until.
     revoked_at       timestamptz,
     constraint campaign_issued_some check (issued >= 1),
     constraint campaign_discount_type_is_known check (discount_type in ('AMOUNT', 'PERCENT')),
@@ -31,7 +31,7 @@ create table campaign (
 
 create index campaign_created_at on campaign (created_at, id);
 
--- A coupon exists from the moment when somebody gets it. One that was given back is never used
+-- A coupon exists from the moment when somebody gets it. One that was returned is never used
 -- again: the next person gets a new code.
 create table coupon (
     -- The code without its hyphens. It is stored so that its owner can read it.
@@ -56,8 +56,8 @@ create unique index coupon_one_per_person_and_campaign on coupon (campaign_id, c
     where state = 'ASSIGNED';
 create index coupon_customer on coupon (customer_id, assigned_at, code) where state = 'ASSIGNED';
 
--- The regular audit asks which rows have changed lately. A BRIN index answers that, and costs a write
--- next to nothing.
+-- The scheduled audit queries the recently changed rows. A BRIN index serves that query, and adds almost
+-- no cost to a write.
 create index coupon_assigned_at on coupon using brin (assigned_at)
     with (pages_per_range = 32, autosummarize = on);
 create index coupon_given_back_at on coupon (given_back_at) where given_back_at is not null;
@@ -89,8 +89,8 @@ create table discount_code (
 create unique index discount_code_open_once on discount_code (code) where closed_at is null;
 create index discount_code_text on discount_code (code);
 
--- What one order has done with a coupon, and so the answer that its saga got. Rows are never deleted,
--- because an ended one refuses a late redemption. There is no reference to coupon, because an order
+-- What one order has done with a coupon, and so the reply that its saga got. Rows are never deleted,
+-- because an ended one rejects a late redemption. There is no reference to coupon, because an order
 -- may come with a code that does not exist.
 create table redemption (
     order_id         uuid        not null,
@@ -120,7 +120,7 @@ create unique index redemption_one_live_order_per_coupon on redemption (coupon_c
     where state = 'REDEEMED';
 create index redemption_discount_code on redemption (discount_code_id, redeemed_by)
     where state = 'REDEEMED' and discount_code_id is not null;
--- For the regular audit.
+-- For the scheduled audit.
 create index redemption_updated_at on redemption using brin (updated_at)
     with (pages_per_range = 32, autosummarize = on);
 

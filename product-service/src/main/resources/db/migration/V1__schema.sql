@@ -10,7 +10,7 @@ create function names_producer(name text, producer text) returns boolean
     language sql immutable
     return strpos(' ' || lower(name) || ' ', ' ' || lower(producer) || ' ') > 0;
 
--- The title by which pages, orders, emails and files name a wine: "Gaja Barbaresco 2019, 6 × 1.5 L".
+-- The title by which the frontend, orders, emails and files name a wine: "Gaja Barbaresco 2019, 6 × 1.5 L".
 -- It always contains the producer and the name, but does not repeat what they share: "Bodegas Muga"
 -- and "Muga Rosado" give "Bodegas Muga Rosado". A name that has its year does not get it twice, and
 -- one bottle of 750 ml has no size.
@@ -92,7 +92,7 @@ create table product (
         wine_titles(producer, name, vintage, bottle_ml, pack_size, translations)) stored,
     family              text        not null generated always as (
         wine_family(producer, name, vintage, type, region)) stored,
-    -- The pack size that the other services know. They assume single bottles until they are told otherwise.
+    -- The pack size that the other services know. They assume single bottles until they are notified.
     announced_pack_size integer     not null default 1,
     pack_size_version   bigint      not null default 0,
     -- The module search writes the remaining columns. Their texts have no accents and no capitals.
@@ -258,7 +258,7 @@ create function terms_near(word text, edits integer) returns text[]
 
 -- Module imports
 
--- An import of a list of wines (ADR 64). Only the newest ones are kept.
+-- An import of a list of wines (ADR 64). Only the newest ones are retained.
 create table product_import (
     id         uuid        primary key,
     status     text        not null,
@@ -271,7 +271,7 @@ create table product_import (
     as_drafts  boolean     not null, -- whether new wines are held back until the merchant publishes them
     undone     integer     not null default 0,
     kept       integer     not null default 0, -- wines that could not be undone
-    -- The rows that have faults or warnings.
+    -- The rows that have errors or warnings.
     remarks    jsonb       not null,
     started_at timestamptz not null,
     ended_at   timestamptz, -- null while the polling job has work
@@ -318,7 +318,7 @@ create table product_import_draft (
     import_id uuid  references product_import (id) on delete set null,
     step      jsonb not null,    -- an ImportStep
     photos    jsonb not null,    -- the addresses, which are downloaded once it is a wine
-    remarks   jsonb not null     -- its faults name the fields that it lacks
+    remarks   jsonb not null     -- its errors name the fields that it lacks
 );
 
 create index product_import_draft_by_import on product_import_draft (import_id);
@@ -362,9 +362,9 @@ create table stock (
     product_id uuid    primary key references product (id),
     on_hand    integer not null,
     held       integer not null default 0,
-    waiting    integer not null default 0, -- orders in the queue
+    waiting    integer not null default 0, -- the number of backorders
     backorder_seq  bigint  not null default 0, -- the last sequence number in the backorder queue
-    -- Units that were free when the queue began. They stay for sale; later ones go to the queue.
+    -- Units that were free when the first backorder came. They stay for sale; later ones go to backorders.
     open_units integer not null default 0,
     -- Whether the product is published and for sale. If not, new orders get no units.
     for_sale   boolean not null default true,
@@ -382,8 +382,8 @@ create table stock (
 );
 
 -- One order's units of one product. Rows are never deleted, because an ended hold is the
--- tombstone that refuses a late reservation.
--- There is no reference to product, because an order may ask for one that does not exist.
+-- tombstone that rejects a late reservation.
+-- There is no reference to product, because an order may request one that does not exist.
 create table stock_hold (
     order_id           uuid        not null,
     product_id         uuid        not null,
@@ -397,11 +397,11 @@ create table stock_hold (
     expires_at         timestamptz,
     backorder_seq          bigint,     -- the sequence number in the backorder queue
     wait_until         timestamptz,
-    hold_when_served   bigint,     -- in milliseconds, from when the queue serves the order
+    hold_when_served   bigint,     -- in milliseconds, from when the backorder is filled
     announced_position integer,
-    reason             text,       -- of a refusal
-    available          integer,    -- at the time of a refusal
-    -- Units that a paid order has given up: they are for sale again, or written off.
+    reason             text,       -- of a rejection
+    available          integer,    -- at the time of a rejection
+    -- Units that were removed from a paid order: restocked, or written off.
     given_back         integer     not null default 0,
     written_off        integer     not null default 0,
     -- Whether the order was sent or collected, and the version of the order that says so.
@@ -454,8 +454,8 @@ create table stock_movement (
                end)
 );
 
--- The regular audit asks which rows have changed lately. A BRIN index answers that, and costs a write
--- next to nothing.
+-- The scheduled audit queries the recently changed rows. A BRIN index serves that query, and adds almost
+-- no cost to a write.
 create index stock_hold_updated_at on stock_hold using brin (updated_at)
     with (pages_per_range = 32, autosummarize = on);
 create index stock_movement_at on stock_movement using brin (at)
@@ -484,22 +484,22 @@ cross join lateral (
     -- With an upper bound the planner expects few rows, and uses the primary key even for a bestseller.
     where m.product_id = s.product_id and m.id > coalesce(c.through_id, 0) and m.id <= 9223372036854775807) later;
 
--- The one allotment that each sale has or had, and its requests that were refused. Rows are never
--- deleted, so that a repeated command gets its earlier answer.
+-- The one allotment that each sale has or had, and its requests that were rejected. Rows are never
+-- deleted, so that a duplicate command gets its earlier reply.
 create table stock_allotment (
     sale_id    uuid        not null,
     command_id  text        not null, -- of AllotStock; for FORGONE, of ReturnAllotment
     state       text        not null,
     product_id  uuid,                 -- only for OPEN and RETURNED, like price and rest
-    quantity    integer,              -- allotted or refused units; null for FORGONE
+    quantity    integer,              -- allotted or rejected units; null for FORGONE
     price       bigint,
-    rest        integer,              -- units that no order has drawn; for RETURNED, those that went back
-    available   integer,              -- at the time of a refusal
-    -- Units that an open sale has given up: back in the stock, or written off. quantity is without them.
+    rest        integer,              -- units that no order has drawn; for RETURNED, those that were returned
+    available   integer,              -- at the time of a rejection
+    -- Units that were removed from an open sale: returned, or written off. quantity is without them.
     given_back  integer     not null default 0,
     written_off integer     not null default 0,
     taken       integer     not null default 0, -- sold at the POS; quantity is without them
-    restored    integer     not null default 0, -- of taken, those that came back; they are in quantity again
+    restored    integer     not null default 0, -- of taken, those returned; they are in quantity again
     -- Units that a sale wrote off when the POS had just taken them. They were taken from other claims
     -- instead, and quantity still includes them (ADR 88).
     written_off_elsewhere integer     not null default 0,
@@ -534,7 +534,7 @@ create table stock_earmark (
     version    integer not null, -- of the sale's plan
     wanted     integer not null, -- 0 once the sale has its allotment
     units      integer not null, -- more than wanted if more were received for the sale
-    behind     bigint  not null, -- queued orders up to this backorder_seq get missing units first
+    behind     bigint  not null, -- backorders up to this backorder_seq get missing units first
     constraint stock_earmark_is_not_negative check (wanted >= 0 and units >= 0)
 );
 
@@ -546,7 +546,7 @@ create table offer_item (
     offer_id uuid not null
 );
 
--- Module till
+-- Module pos
 
 create index product_by_sku on product (ltrim(lower(sku), '0'));
 create index product_by_barcode on product (ltrim(barcode, '0'));
@@ -575,7 +575,7 @@ create table replenishment (
     quantity   integer     not null,
     delivered  integer     not null default 0,
     status     text        not null,
-    attempts   integer     not null default 0, -- calls made to the supplier
+    attempts   integer     not null default 0, -- requests sent to the supplier
     last_error text,
     next_attempt_at timestamptz not null, -- when an open request is next sent
     created_at timestamptz not null,
@@ -592,7 +592,7 @@ create unique index replenishment_one_under_way on replenishment (product_id)
 create index replenishment_due on replenishment (next_attempt_at) where status = 'OPEN';
 create index replenishment_product on replenishment (product_id, id);
 
--- The supplier's deliveries. The id is the supplier's own, so a repeated notice is counted once.
+-- The supplier's deliveries. The id is the supplier's own, so a duplicate notice is counted once.
 create table supplier_delivery (
     id               text        primary key,
     product_id       uuid        not null references product (id),

@@ -33,7 +33,7 @@ public record Api(int port, Map<String, String> headers) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /// One token for each customer: signing takes longer than most calls.
+    /// One token for each customer: signing takes longer than most requests.
     private static final Map<CustomerId, String> TOKENS = new ConcurrentHashMap<>();
 
     public Api as(CustomerId customer) {

@@ -21,7 +21,7 @@ public interface ProductProblem {
             new Problem(
                     "PRODUCT_AT_SUPPLIER",
                     409,
-                    "The supplier was asked for the product, or has delivered it");
+                    "The product was ordered from or delivered by the supplier");
     Problem SALE_NOT_PLANNED =
             new Problem("SALE_NOT_PLANNED", 409, "No such sale is planned or open for this wine");
     Problem TOO_MANY_PHOTOS = new Problem("TOO_MANY_PHOTOS", 409, "The wine has too many photos");

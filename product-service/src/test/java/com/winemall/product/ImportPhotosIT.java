@@ -213,7 +213,7 @@ class ImportPhotosIT {
         assertThat(states.list()).isEmpty();
     }
 
-    /// Each call gets a new token, because tests advance the clock.
+    /// Each request gets a new token, because tests advance the clock.
     private WineImports imports() {
         return new WineImports(port);
     }

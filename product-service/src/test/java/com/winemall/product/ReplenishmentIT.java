@@ -565,7 +565,7 @@ class ReplenishmentIT {
                         () -> assertThat(requests(wine)).extracting(Seen::status).contains(status));
     }
 
-    /// A request whose call is under way is not due before its lease ends.
+    /// A request that is in flight is not due before its lease ends.
     private boolean isDueWithin(Duration time, ProductId wine) {
         return jdbc.sql(
                         "select next_attempt_at <= ? or status <> 'OPEN' from replenishment where product_id = ?")

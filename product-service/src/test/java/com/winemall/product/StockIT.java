@@ -200,7 +200,7 @@ class StockIT {
 
         jdbc.sql("delete from database_heartbeat").update();
         try {
-            // Commands of one order keep their order, so the answer to the second shows that the
+            // Commands of one order keep their order, so the reply to the second shows that the
             // first was read.
             commands.send(reserve(later, HOLD, units(wine, 1)));
             commands.send(new ReleaseStock(id(later, "release"), later, List.of(units(wine, 1))));

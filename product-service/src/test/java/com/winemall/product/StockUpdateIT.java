@@ -224,7 +224,7 @@ class StockUpdateIT {
         assertOnHand(4);
     }
 
-    /// Takes a correct count while a message is under way.
+    /// Takes a correct count while a message is in flight.
     ///
     /// @param arrivesFirst whether the message arrives before the count is sent
     private void countAround(int units, boolean arrivesFirst, Runnable message) {

@@ -20,7 +20,7 @@ import org.springframework.test.context.DynamicPropertyRegistrar;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A fake supplier. Tests choose its answers for each product.
+/// A fake supplier. Tests choose its responses for each product.
 final class SupplierServer implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -50,12 +50,12 @@ final class SupplierServer implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /// Answers orders for this product with this status.
+    /// Responds to orders for this product with this status.
     void answers(ProductId wine, int status) {
         statuses.put(wine.toString(), status);
     }
 
-    /// Delays the answers for this product until the latch is released.
+    /// Delays the responses for this product until the latch is released.
     CountDownLatch holds(ProductId wine) {
         return held.computeIfAbsent(wine.toString(), _ -> new CountDownLatch(1));
     }

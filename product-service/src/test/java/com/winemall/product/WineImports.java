@@ -15,7 +15,7 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
-/// Imports lists of wines by the calls that the console makes.
+/// Imports lists of wines by the requests that the console sends.
 final class WineImports {
 
     private static final String IMPORTS = "/api/products/imports";

@@ -56,13 +56,13 @@ class CouponAudit {
                 AuditRule.COUPONS_WITHIN_ISSUED,
                 """
                 select campaign.id,
-                       campaign.id || ' gave ' || given.coupons || ' of ' || campaign.issued
+                       campaign.id || ' gave ' || assigned.coupons || ' of ' || campaign.issued
                 from campaign
                 join (select campaign_id, count(*) as coupons
                       from coupon
                       where state = 'ASSIGNED' and (:all or campaign_id = any(:ids::uuid[]))
-                      group by campaign_id) given on given.campaign_id = campaign.id
-                where given.coupons > campaign.issued
+                      group by campaign_id) assigned on assigned.campaign_id = campaign.id
+                where assigned.coupons > campaign.issued
                 """);
     }
 
@@ -104,15 +104,15 @@ class CouponAudit {
                 AuditRule.COUPONS_ARE_COUNTED,
                 """
                 select campaign.id, campaign.id || ' counts ' || pool.taken || ', has '
-                       || coalesce(given.coupons, 0)
+                       || coalesce(assigned.coupons, 0)
                 from campaign
                 join pool_item pool on pool.pool_id = campaign.id
                 left join (select campaign_id, count(*) as coupons
                            from coupon
                            where state = 'ASSIGNED'
                              and (:all or campaign_id = any(:ids::uuid[]))
-                           group by campaign_id) given on given.campaign_id = campaign.id
-                where pool.taken <> coalesce(given.coupons, 0)
+                           group by campaign_id) assigned on assigned.campaign_id = campaign.id
+                where pool.taken <> coalesce(assigned.coupons, 0)
                   and (:all or campaign.id = any(:ids::uuid[]))
                 """);
     }
@@ -134,14 +134,14 @@ class CouponAudit {
                 from (select claim_id, campaign_id, customer_id
                       from coupon
                       where state = 'ASSIGNED'
-                        and (:all or campaign_id = any(:ids::uuid[]))) given
+                        and (:all or campaign_id = any(:ids::uuid[]))) assigned
                 full join (select reference as claim_id, pool_id as campaign_id,
                                   person as customer_id
                            from admission
                            where state = 'ADMITTED'
                              and (:all or pool_id = any(:ids::uuid[]))) admitted
                      using (claim_id, campaign_id, customer_id)
-                where given.claim_id is null or admitted.claim_id is null
+                where assigned.claim_id is null or admitted.claim_id is null
                 """);
     }
 

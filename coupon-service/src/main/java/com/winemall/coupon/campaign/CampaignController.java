@@ -136,8 +136,8 @@ class CampaignController {
             @PathVariable UUID campaignId, @Valid @RequestBody CloseCampaign body, Caller caller) {
         boolean revoke = Boolean.TRUE.equals(body.revoke());
         campaigns.close(new CampaignId(campaignId), caller.id(), body.reason(), revoke);
-        // The pool is closed a second time, because outside of a transaction this call waits until
-        // Redis refuses claims.
+        // The pool is closed a second time, because outside of a transaction the method waits until
+        // Redis rejects claims.
         pools.close(campaignId);
         var campaign = one(campaignId);
         log.atInfo()
@@ -148,7 +148,7 @@ class CampaignController {
         return campaign;
     }
 
-    /// Answers 202, because the waitlist is served from the new coupons afterwards.
+    /// Responds with 202, because the waitlist is served from the new coupons afterwards.
     ///
     /// @param campaignId the campaign ID
     @Operation(

@@ -86,7 +86,7 @@ public final class CampaignDefinition extends EntityWithAssignedId<UUID> {
         }
     }
 
-    /// Ends the validity of the coupons that were given out.
+    /// Ends the validity of the coupons that were assigned.
     void revoke(Instant now) {
         if (revokedAt == null) {
             revokedAt = now;
@@ -95,7 +95,7 @@ public final class CampaignDefinition extends EntityWithAssignedId<UUID> {
             validUntil = now;
         }
         // The end must stay after the start. This is safe for a campaign that has not begun,
-        // because it has given out no coupons.
+        // because it has assigned no coupons.
         if (validFrom != null && !validUntil.isAfter(validFrom)) {
             validUntil = validFrom.plus(1, ChronoUnit.MICROS);
         }

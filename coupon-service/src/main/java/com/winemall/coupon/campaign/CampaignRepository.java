@@ -81,7 +81,7 @@ public class CampaignRepository {
         return true;
     }
 
-    /// Ends the campaign for good. A second call keeps the first reason, but can still revoke the
+    /// Ends the campaign permanently. A second call keeps the first reason, but can still revoke the
     /// coupons.
     @Transactional
     public void close(CampaignId id, CustomerId by, String reason, boolean revoke) {

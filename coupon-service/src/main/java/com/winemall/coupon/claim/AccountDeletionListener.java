@@ -10,7 +10,7 @@ import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Removes former customers from the waitlists of campaigns.
+/// Removes deleted accounts from the waitlists of campaigns.
 @Component
 class AccountDeletionListener extends BatchListener<UserEvent> {
 

@@ -24,8 +24,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// A customer's claim. The gateway sends all new claims in batches to [ClaimBatchController], which
-/// gives the answers that are described here.
+/// A customer's claim. The gateway sends all new claims in batches to [ClaimBatchController], which returns the responses that are described here.
 @RestController
 @RequestMapping("/api/coupon-campaigns/{campaignId}/claims")
 class ClaimController {
@@ -111,13 +110,12 @@ class ClaimController {
             case NOT_WAITING ->
                     throw new ProblemException(
                             CouponApiProblem.NOT_WAITING,
-                            "If you got a coupon in the meantime, you can give it back");
+                            "If you got a coupon in the meantime, you can return it");
             case NOT_READY -> throw ClaimEntryHandler.unavailable();
         }
     }
 
-    /// The receipt has its own endpoint, because each signature is different and a repeated claim
-    /// must get the same response.
+    /// The receipt has its own endpoint, because each signature is different and a retried claim must get the same response.
     ///
     /// @param campaignId the campaign ID
     @Operation(

@@ -106,7 +106,7 @@ class ClaimEntryHandler implements EntryApi<Claim> {
 
     /// Implements `Idempotency-Key`. Responses are stored after the claims instead of with them, so
     /// that no connection is held while the claims wait for their commit. If a response is lost in
-    /// between, the repeated claim gets the same result from the pool.
+    /// between, the retried claim gets the same result from the pool.
     @Override
     public List<CompletableFuture<Decision>> decide(UUID poolId, List<Claim> all) {
         var campaignId = new CampaignId(poolId);

@@ -14,7 +14,7 @@ public sealed interface ClaimOutcome {
     /// The campaign has not begun, is paused or is over.
     record NotOpen() implements ClaimOutcome {}
 
-    /// The claim is not decided yet, and has to be repeated after this time.
+    /// The claim is not decided yet, and has to be retried after this time.
     record Again(Duration after, AdmissionAttempt.Wait waitsFor) implements ClaimOutcome {}
 
     /// The pool is not ready; the customer should try again in a moment.

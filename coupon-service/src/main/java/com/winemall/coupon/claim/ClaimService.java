@@ -19,12 +19,12 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /// Claims coupons through the campaign's pool: one for each customer, or a position on the waitlist
-/// when none is left. Claims are refused while Redis is unavailable.
+/// when none is left. Claims are rejected while Redis is unavailable.
 @Component
 public class ClaimService {
 
-    /// A customer who has just given a coupon back may still be admitted in Redis without having a
-    /// coupon in PostgreSQL. The claim is repeated after this time, until Redis has caught up.
+    /// A customer who has just returned a coupon may still be admitted in Redis without having a
+    /// coupon in PostgreSQL. The claim is retried after this time, until Redis has caught up.
     private static final Duration RELEASE_DELAY = Duration.ofMillis(20);
 
     private final AdmissionService admissions;

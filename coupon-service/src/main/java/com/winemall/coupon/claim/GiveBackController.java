@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Takes a coupon back from its owner. Its code becomes invalid; the next customer gets a new one.
+/// Lets a customer return a coupon. Its code becomes invalid; the next customer gets a new one.
 @RestController
 class GiveBackController {
 
@@ -90,14 +90,14 @@ class GiveBackController {
         if (coupons.isInUse(coupon)) {
             throw new ProblemException(
                     CouponApiProblem.COUPON_IN_USE,
-                    "It can be given back if the order ends without using it");
+                    "It can be returned if the order ends without using it");
         }
         coupons.giveBack(coupon, clock.instant());
         admissions.release(List.of(coupon.claimId()), GIVEN_BACK);
         log.atInfo()
                 .addKeyValue("campaignId", coupon.campaignId())
                 .addKeyValue("customerId", customerId)
-                .log("coupon given back");
+                .log("coupon returned");
         return true;
     }
 }

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.validation.annotation.Validated;
 
-/// Limits the guessing of coupons and discount codes. Wrong codes are counted for the customer and
+/// Limits the guessing of coupons and discount codes. Invalid codes are counted for the customer and
 /// for the client's network, over ten minutes. A valid code does not reset the count: otherwise one
 /// coupon would be enough to guess without a limit.
 @Component
@@ -41,7 +41,7 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
         this.settings = settings;
     }
 
-    /// Looks up a code for a request, and counts a miss as a wrong code. The lookup must not lock
+    /// Looks up a code for a request, and counts a miss as an invalid code. The lookup must not lock
     /// codes: the saga locks them before the counters.
     ///
     /// @param customer null for a visitor
@@ -82,7 +82,7 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
                 : Map.of(network, count, customer.toString(), count);
     }
 
-    /// How many wrong codes these customers may still try.
+    /// How many invalid codes these customers may still try.
     public Map<CustomerId, Integer> left(Collection<CustomerId> customers) {
         var counts = wrongCodes.counts(customers.stream().map(CustomerId::toString).toList());
         Map<CustomerId, Integer> left = new HashMap<>();
@@ -93,7 +93,7 @@ public class CodeAttemptLimiter implements RetentionPolicyProvider {
         return left;
     }
 
-    /// @param failures how many wrong codes each customer tried, or each network
+    /// @param failures how many invalid codes each customer tried, or each network
     public void failed(Map<?, Integer> failures) {
         Map<String, Integer> byKey = new HashMap<>();
         failures.forEach((guesser, wrong) -> byKey.put(guesser.toString(), wrong));

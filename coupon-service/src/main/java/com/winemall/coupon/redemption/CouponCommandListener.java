@@ -34,8 +34,7 @@ class CouponCommandListener implements PollListener<CouponCommand> {
         return "redemption";
     }
 
-    /// After a data loss a coupon may look unused although an order has it, so redemptions get no
-    /// answer. Their sagas repeat them, and end as OVERDUE unless the data loss is resolved in
+    /// After a data loss a coupon may look unused although an order has it, so redemptions get no reply. Their sagas retry them, and end as OVERDUE unless the data loss is resolved in
     /// time.
     @Override
     public List<Outgoing> onPoll(List<Received<CouponCommand>> poll) {

@@ -38,11 +38,11 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
         record Redeemed(long discount, Instant since, @Nullable DiscountCodeUse use)
                 implements State {}
 
-        /// The coupon was refused. The refusal is final for this order.
+        /// The coupon was rejected. The rejection is final for this order.
         record Refused(PromoCodeProblem problem) implements State {}
 
-        /// The order has ended. The row is kept, so that a `RedeemCoupon` that arrives after the
-        /// `ReturnCoupon` is refused.
+        /// The order has ended. The row is retained, so that a `RedeemCoupon` that arrives after the
+        /// `ReturnCoupon` is rejected.
         ///
         /// @param was the earlier redemption, or null if the coupon was never redeemed
         record Returned(@Nullable Redeemed was) implements State {}

@@ -76,7 +76,7 @@ public final class RedemptionBatch {
         return customers;
     }
 
-    /// Sets how many wrong codes each customer may still try. Beyond that limit, every code but the
+    /// Sets how many invalid codes each customer may still try. Beyond that limit, every code but the
     /// customer's own coupons is reported as UNKNOWN, so that guessing reveals nothing.
     public void limitAttempts(Map<CustomerId, Integer> left) {
         wrongCodesLeft.putAll(left);
@@ -253,7 +253,7 @@ public final class RedemptionBatch {
         return changed.values();
     }
 
-    /// The number of wrong codes in this batch for each customer.
+    /// The number of invalid codes in this batch for each customer.
     Map<CustomerId, Integer> wrongCodes() {
         return wrongCodes;
     }

@@ -81,7 +81,7 @@ class RedemptionRepository {
     }
 
     /// A revoked coupon is read as one that expired long ago, so that an instance whose clock is
-    /// behind refuses it, too.
+    /// behind rejects it, too.
     private List<AssignedCoupon> lockCoupons(Set<NormalizedCode> codes) {
         return jdbc.sql(
                         """
@@ -90,11 +90,11 @@ class RedemptionRepository {
                                campaign.minimum_subtotal, campaign.valid_from,
                                case when campaign.revoked_at is null then campaign.valid_until
                                    else 'epoch' end as valid_until
-                        from unnest(:codes::text[]) as asked (code)
+                        from unnest(:codes::text[]) as lookup (code)
                         cross join lateral (
                             select code, customer_id, campaign_id
                             from coupon
-                            where coupon.code_hash = sha256(asked.code::bytea)
+                            where coupon.code_hash = sha256(lookup.code::bytea)
                               and coupon.state = 'ASSIGNED'
                             for no key update) coupon
                         join campaign on campaign.id = coupon.campaign_id
@@ -113,22 +113,22 @@ class RedemptionRepository {
                                (select minimum_subtotal
                                 from discount_code
                                 where id = redemption.discount_code_id) as minimum_subtotal
-                        from unnest(:orders::uuid[]) as asked (order_id)
+                        from unnest(:orders::uuid[]) as lookup (order_id)
                         cross join lateral (
                             select order_id, coupon_code, state, discount, problem, redeemed_at,
                                    discount_code_id, redeemed_by
                             from redemption
-                            where redemption.order_id = asked.order_id
+                            where redemption.order_id = lookup.order_id
                             offset 0) redemption
                         union all
                         select redemption.order_id, redemption.coupon_code, redemption.state,
                                redemption.discount, redemption.problem, redemption.redeemed_at,
                                null, null, null
-                        from unnest(:codes::text[]) as asked (code)
+                        from unnest(:codes::text[]) as lookup (code)
                         cross join lateral (
                             select order_id, coupon_code, state, discount, problem, redeemed_at
                             from redemption
-                            where redemption.coupon_code = asked.code
+                            where redemption.coupon_code = lookup.code
                               and redemption.state = 'REDEEMED'
                             offset 0) redemption
                         """)

@@ -163,7 +163,7 @@ class CloseCampaignIT {
         return mall.admin().post(Mall.path(campaign) + "/close", body);
     }
 
-    /// @return the reply, or why the coupon was refused
+    /// @return the reply, or why the coupon was rejected
     private Object redeem(OrderId order, CustomerId customer, PromoCode code) {
         var command =
                 new RedeemCoupon(new CommandId(order + "/redeem"), order, customer, code, 5_000);

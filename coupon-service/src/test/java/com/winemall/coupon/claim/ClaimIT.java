@@ -281,7 +281,7 @@ class ClaimIT {
 
         var outcomes = AllAtOnce.run(twice, one -> Mall.decided(claims, campaign, one));
 
-        // A customer who was asked to try again may be told twice that the claim is a repeated one.
+        // A customer who was asked to try again may get the response to a duplicate claim twice.
         var first = claimed(outcomes, false);
         var repeated = claimed(outcomes, true);
         assertThat(first).doesNotHaveDuplicates().hasSize(6_000 - repeated.size());

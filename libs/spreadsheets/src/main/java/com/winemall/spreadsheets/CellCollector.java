@@ -31,7 +31,7 @@ final class CellCollector {
     /// Control characters other than tabs and line breaks, and spaces without width.
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\uFEFF\\u200B&&[^\\t\\n]]");
 
-    /// Programs write `="0123"` or `'0123` to keep Excel from reading a code as a number.
+    /// Applications write `="0123"` or `'0123` to keep Excel from reading a code as a number.
     private static final Pattern GUARDED_CODE =
             Pattern.compile("=\"(.*)\"|'((?=.*\\d)[\\p{Alnum}-]+)");
 

@@ -50,7 +50,7 @@ public class ColumnChoiceService {
         return map(layout, rows, choice).checked();
     }
 
-    /// Keeps the merchant's choice for later files with the same titles. It does nothing if the
+    /// Saves the merchant's choice for later files with the same titles. It does nothing if the
     /// columns were not chosen, or the file has no titles.
     public void remember(MappedFile file) {
         if (file.origin() != MappedFile.Origin.CHOSEN || !file.sheet().hasTitles()) {

@@ -11,7 +11,7 @@ public final class ColumnMapping {
 
     private ColumnMapping() {}
 
-    /// Reads a file as [ColumnChoiceService#read] does when no choice is remembered.
+    /// Reads a file as [ColumnChoiceService#read] does when no choice is saved.
     public static MappedFile read(
             ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return map(layout, rows, choice, Map.of()).checked();

@@ -82,7 +82,7 @@ final class TextFile {
         return cells.rows();
     }
 
-    /// The first line alone does not tell the separator, because it may be a heading. Nor does the
+    /// The first line alone does not determine the separator, because it may be a heading. Nor does the
     /// total count, because addresses and decimals contain commas. Tabs hardly occur in a text, so
     /// they win if the first line or half of the lines have one.
     private static char separator(String sample) {

@@ -31,7 +31,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Asks the ad manager once to stop advertising a product that has run out, and to advertise it
+/// Notifies the ad manager once to stop advertising a product that has run out, and to advertise it
 /// again once it has stayed available for long enough.
 @Component
 class AdvertisementJob implements StockWatcher, PollingJob {

@@ -73,7 +73,7 @@ class StockInvariants {
                 """);
     }
 
-    /// Units that orders give back after the end of a sale no longer count as the sale's, so a
+    /// Units that orders release after the end of a sale no longer count as the sale's, so a
     /// returned allotment may add up to less than its quantity.
     @Bean
     Invariant aSaleSellsWhatItWasAllotted() {

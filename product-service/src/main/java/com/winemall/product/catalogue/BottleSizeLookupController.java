@@ -6,7 +6,7 @@ import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tells order-service the sizes of bottles. The path has no route from outside.
+/// Provides bottle sizes to order-service. The path has no route from outside.
 @RestController
 class BottleSizeLookupController implements BottleSizeLookupApi {
 

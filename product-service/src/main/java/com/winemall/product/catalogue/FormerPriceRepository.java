@@ -51,7 +51,7 @@ class FormerPriceRepository {
                 .update();
     }
 
-    /// Notes that the products go on sale, unless they are on sale already.
+    /// Records that the products go on sale, unless they are on sale already.
     void offeredFrom(List<ProductId> ids, Instant now) {
         if (ids.isEmpty()) {
             return;

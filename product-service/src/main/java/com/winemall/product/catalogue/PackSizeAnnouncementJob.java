@@ -8,7 +8,7 @@ import com.winemall.starter.messaging.outbox.Outbox;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Tells order-service which wines are sold in cases. A polling job does this, so that it makes no
+/// Publishes pack sizes for order-service. A polling job does this, so that it makes no
 /// difference whether the size came from a form or from a file.
 @Component
 class PackSizeAnnouncementJob implements PollingJob {

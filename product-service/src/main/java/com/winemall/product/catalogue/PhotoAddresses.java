@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// Reads the addresses of photos as lists of wines have them.
 public final class PhotoAddresses {
 
-    /// One address more than a wine has room for is kept, so that staff are told of the surplus.
+    /// One address more than a wine has room for is kept, so that the surplus is reported to staff.
     public static final int PER_WINE_MAX = PhotoRepository.MAX + 1;
 
     private static final int LENGTH_MAX = 2_000;
@@ -31,7 +31,7 @@ public final class PhotoAddresses {
 
     private PhotoAddresses() {}
 
-    /// Returns the addresses in a cell. Other text is returned too, so that staff are told of it.
+    /// Returns the addresses in a cell. Other text is returned too, so that it is reported to staff.
     public static List<String> in(String cell) {
         return SEPARATOR
                 .splitAsStream(cell)

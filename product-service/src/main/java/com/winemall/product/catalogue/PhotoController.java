@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The merchant's own photos of a product. The pages show the first one instead of a drawn bottle.
+/// The merchant's own photos of a product. The frontend shows the first one instead of a drawn bottle.
 @RestController
 @RequestMapping("/api/products/{id}")
 class PhotoController {
@@ -102,7 +102,7 @@ class PhotoController {
                                         productId, stored.values().stream().skip(1).toList())));
     }
 
-    /// A photo that the wine has already is not added again, so the request can be repeated.
+    /// A photo that the wine has already is not added again, so the request is idempotent.
     ///
     /// @param id the product ID
     @Operation(

@@ -28,8 +28,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 public class PhotoDownloadRepository implements RetentionPolicyProvider {
 
-    /// All instances together make at most this many calls to one host, so a slow host leaves calls
-    /// for the others.
+    /// All instances together make at most this many concurrent requests to one host, so a slow host leaves capacity for the others.
     private static final int CALLS_PER_HOST_MAX = 2;
 
     private static final int ROWS_PER_INSERT = 5_000;
@@ -48,11 +47,11 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Notes the photos that an import names. Those that were not stored for an earlier import are
+    /// Queues the photos that an import names. Those that were not stored for an earlier import are
     /// tried again, and those that are stored or waiting stay as they are.
     ///
-    /// @param importId the import ID, or null if that import is no longer kept
-    /// @param addresses the each product's distinct photo URLs, in order
+    /// @param importId the import ID, or null if that import is no longer retained
+    /// @param addresses each product's distinct photo URLs, in order
     public void add(@Nullable UUID importId, Map<ProductId, List<String>> addresses) {
         List<Named> named = new ArrayList<>();
         addresses.forEach((wine, all) -> {
@@ -92,7 +91,7 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
                 .update();
     }
 
-    /// Forgets the photos that an import has not stored. A download under way is discarded.
+    /// Deletes the downloads that an import has not completed. A download in flight is discarded.
     ///
     /// @return whether there were any
     public boolean cancel(UUID importId) {
@@ -102,7 +101,7 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
                 > 0;
     }
 
-    /// Undoes the next batch of an import's photos, in the transaction under way. A wine that the
+    /// Undoes the next batch of an import's photos, in the current transaction. A wine that the
     /// import has added is left alone, because it is deleted or kept as a whole.
     ///
     /// @return false if nothing was left to undo
@@ -186,7 +185,7 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
     /// Leases only the first waiting photo of a wine, so that its photos arrive in their order.
     /// Nothing is leased while an import adds or deletes wines.
     List<Leased> lease(Instant now, Instant until, int max) {
-        // Instances take turns, because each has to count the leases of the others.
+        // Instances lease one at a time, because each has to count the leases of the others.
         var hasTurn =
                 jdbc.sql(
                                 """
@@ -225,7 +224,7 @@ public class PhotoDownloadRepository implements RetentionPolicyProvider {
                 .list();
     }
 
-    /// @return false if the result of this download is no longer wanted
+    /// @return false if the result of this download is no longer needed
     boolean lock(Leased download) {
         return statement("select id from photo_download" + STILL_LEASED + " for update", download)
                 .query(Long.class)

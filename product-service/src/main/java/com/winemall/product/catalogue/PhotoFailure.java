@@ -6,7 +6,7 @@ public enum PhotoFailure {
     ADDRESS_NOT_ALLOWED,
     UNREACHABLE,
     TIMED_OUT,
-    /// The host has answered with another status than 200.
+    /// The host responded with a status other than 200.
     REFUSED,
     TOO_LARGE,
     UNREADABLE,

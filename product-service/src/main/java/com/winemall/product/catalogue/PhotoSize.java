@@ -6,7 +6,7 @@ enum PhotoSize {
     MEDIUM(560),
     LARGE(880);
 
-    /// In pixels. The `srcset` in the pages' `pictures.tsx` has the same numbers.
+    /// In pixels. The `srcset` in the frontend's `pictures.tsx` has the same numbers.
     final int sideMax;
 
     PhotoSize(int sideMax) {

@@ -290,7 +290,7 @@ class ProductController {
         reviewing.handleAll(takingOrders);
     }
 
-    /// A wrong barcode that is already stored does not keep the wine from being changed.
+    /// An invalid barcode that is already stored does not keep the wine from being changed.
     private static void refuseMistyped(@Nullable String barcode, @Nullable String stored) {
         if (barcode != null && !barcode.equals(stored) && !Gtin.isValid(barcode)) {
             throw ProblemException.invalid("barcode", Barcode.WRONG_CHECK_DIGIT);

@@ -28,7 +28,7 @@ public final class ProductFieldBinder {
         this.validator = validator;
     }
 
-    /// Returns a reader that refuses unknown fields of nested objects, as every `PATCH` does. If a
+    /// Returns a reader that rejects unknown fields of nested objects, as every `PATCH` does. If a
     /// score's misspelt `outOf` were ignored, its points would be shown on another scale.
     ProductFieldBinder strict() {
         return new ProductFieldBinder(

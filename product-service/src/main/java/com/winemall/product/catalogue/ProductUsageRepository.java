@@ -9,8 +9,8 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Tells whether customers rely on what a product is: a sale offers it, or an order has it or waits
-/// for it. Orders that were sent count too, because their bottles can come back into this stock.
+/// Checks whether customers rely on what a product is: a sale offers it, or an order has it or waits
+/// for it. Orders that were sent count too, because their bottles can be restocked.
 @Repository
 public class ProductUsageRepository {
 
@@ -33,7 +33,7 @@ public class ProductUsageRepository {
                 .single();
     }
 
-    /// Whether the page of a sale or of an order shows the product. A refused order does not count,
+    /// Whether the page of a sale or of an order shows the product. A rejected order does not count,
     /// because any customer can place one.
     boolean disclose(ProductId id) {
         return jdbc.sql(
@@ -59,7 +59,7 @@ public class ProductUsageRepository {
                 .list();
     }
 
-    /// Returns the condition that a product has a held, a waiting or such a settled hold. Each
+    /// Returns the condition that a product has a held, a backordered or such a settled hold. Each
     /// subquery reads one entry of a partial index, whereas `exists` may scan the table for an
     /// early match.
     private static String hasHold(String product, String settled) {

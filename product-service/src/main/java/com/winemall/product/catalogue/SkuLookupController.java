@@ -6,7 +6,7 @@ import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tells order-service the merchant's own numbers of wines, for its reports and workbooks.
+/// Provides SKUs to order-service, for its reports and workbooks.
 @RestController
 class SkuLookupController implements SkuApi {
 

@@ -29,7 +29,7 @@ import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 
 /// What the merchant enters about a wine, and customers see. This is the only list of these fields:
-/// requests, answers, their OpenAPI schemas, the columns of files and the SQL all follow from it.
+/// requests, responses, their OpenAPI schemas, the columns of files and the SQL all follow from it.
 /// Only Jackson and Hibernate call the constructor.
 ///
 /// A field is required if it is `@NotNull` or `@NotBlank`, and a change can remove it if it is

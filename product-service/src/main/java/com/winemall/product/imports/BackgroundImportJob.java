@@ -33,9 +33,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Keeps the imports that run in the background, and is the polling job that stores, publishes and
+/// Stores the imports that run in the background, and is the polling job that stores, publishes and
 /// undoes them in batches. The transaction that handles a batch also marks it as handled, so work
-/// that is interrupted goes on with the next batch, on any instance.
+/// that is interrupted resumes with the next batch, on any instance.
 @Repository
 class BackgroundImportJob implements PollingJob {
 
@@ -166,11 +166,11 @@ class BackgroundImportJob implements PollingJob {
         log.atInfo()
                 .addKeyValue("importId", id)
                 .addKeyValue("rows", planned.size())
-                .log("import of wines started");
+                .log("product import started");
         return find(id).orElseThrow();
     }
 
-    /// Returns the imports that are kept, the newest first.
+    /// Returns the retained imports, the newest first.
     List<ImportJob> all() {
         return jdbc.sql("select " + COLUMNS + " from product_import order by started_at desc")
                 .query(RecordMapper.of(ImportJob.class))
@@ -184,8 +184,8 @@ class BackgroundImportJob implements PollingJob {
                 .optional();
     }
 
-    /// Returns the rows with faults or warnings in the order of the list. A row that was left out
-    /// while the import ran may occur twice: with its warnings, and with its fault.
+    /// Returns the rows with errors or warnings in the order of the list. A row that was left out
+    /// while the import ran may occur twice: with its warnings, and with its error.
     Optional<List<RemarkedRow>> remarks(UUID id) {
         return jdbc.sql("select remarks from product_import where id = :id")
                 .param("id", id)
@@ -376,7 +376,7 @@ class BackgroundImportJob implements PollingJob {
                 .addKeyValue("importId", job.id())
                 .addKeyValue("from", job.status())
                 .addKeyValue("to", status)
-                .log("work on an import of wines ended");
+                .log("product import operation ended");
     }
 
     /// The import that the polling job works on.

@@ -47,7 +47,7 @@ class CompleteDraftsHandler {
         this.photos = photos;
     }
 
-    /// Unknown ids are left out, so a repeated call adds no wine twice.
+    /// Unknown ids are left out, so a retry adds no wine twice.
     ///
     /// @throws ProblemException `IMPORT_RUNNING`
     @Transactional

@@ -69,7 +69,7 @@ class ImportReversal {
         return new Batch(batch.size() - kept.size(), kept.size());
     }
 
-    /// Stores the former cells. A wine that refuses some of them is tried again with the others.
+    /// Stores the former cells. If some of a wine's cells are rejected, it is retried with the others.
     private void restore(List<ImportStep> steps, int winesOfImport, Map<ProductId, Reason> kept) {
         var changes = steps.stream().filter(it -> !it.cells().isEmpty()).toList();
         if (changes.isEmpty()) {

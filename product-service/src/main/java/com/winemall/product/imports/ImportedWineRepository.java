@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Keeps what each import has done to each wine, so that it can be published or undone.
+/// Records what each import has done to each wine, so that it can be published or undone.
 @Repository
 class ImportedWineRepository {
 
@@ -152,7 +152,7 @@ class ImportedWineRepository {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// Notes why wines of a batch were kept, and forgets the others, which are undone.
+    /// Records why wines of a batch were kept, and deletes the rows of the others, which are undone.
     ///
     /// @param notUndone the former cells that each kept wine has not got back, unless it is new
     void settle(

@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Keeps the [IncompleteWine]s.
+/// Stores the [IncompleteWine]s.
 @Repository
 class IncompleteWineRepository {
 

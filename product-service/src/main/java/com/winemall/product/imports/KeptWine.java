@@ -18,7 +18,7 @@ record KeptWine(ProductId id, String title, Reason reason, List<String> fields) 
         EDITED,
         /// Bottles of a new wine were received or written off.
         STOCK_CHANGED,
-        /// The supplier was asked for bottles of a new wine.
+        /// Bottles of a new wine were ordered from the supplier.
         REORDERED,
         /// Another wine has the former SKU now.
         SKU_TAKEN

@@ -53,7 +53,7 @@ class ProductFileController {
     @GetMapping(produces = "text/csv")
     ResponseEntity<StreamingResponseBody> download(Caller caller) {
         if (!caller.isStaff()) {
-            throw new ProblemException(CommonProblem.FORBIDDEN, "Only staff can have this file");
+            throw new ProblemException(CommonProblem.FORBIDDEN, "Only staff can download this file");
         }
         return CsvWriter.download("wines.csv", sheet::write);
     }
@@ -98,7 +98,7 @@ class ProductFileController {
             HttpServletRequest request,
             @RequestParam(defaultValue = "false") boolean dryRun,
             @RequestBody byte[] file) {
-        // Unknown parameters are refused, because a misspelt dryRun would really import the file.
+        // Unknown parameters are rejected, because a misspelt dryRun would really import the file.
         KnownParameters.require(request, "dryRun");
         var list = lists.byTitles(file);
         return dryRun

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/// The hand-overs, returns and write-offs that order-service has recorded, whether or not their
+/// The shipments, pick-ups, returns and write-offs that order-service has recorded, whether or not their
 /// messages have arrived.
 public interface DepartureClient {
 
     /// Call it outside a transaction.
     ///
-    /// @throws com.winemall.starter.web.ProblemException if order-service does not answer
+    /// @throws com.winemall.starter.web.ProblemException if order-service does not respond
     List<Departure> until(Instant time, Set<UUID> wines);
 }

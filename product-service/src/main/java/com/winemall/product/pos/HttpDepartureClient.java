@@ -35,10 +35,10 @@ class HttpDepartureClient implements DepartureClient {
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("hand-overs for a count not looked up");
+                    .log("departure lookup for a stock count failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,
-                    "order-service did not return the bottles that have left the shop; retry the count in a moment");
+                    "Shipments and pick-ups could not be fetched from order-service; retry the count in a moment");
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the rows of a till's file.
+/// Reads the rows of a POS export.
 final class StockFile {
 
     static final ImportLayout LAYOUT =
@@ -79,7 +79,7 @@ final class StockFile {
                 .toList();
     }
 
-    /// A row's time is part of its reference, because many tills number their receipts anew each
+    /// A row's time is part of its reference, because many POS systems number their receipts anew each
     /// day.
     ///
     /// @param sign the quantity multiplier: -1 if the file lists sold units as positive numbers

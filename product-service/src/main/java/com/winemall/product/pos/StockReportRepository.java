@@ -132,7 +132,7 @@ class StockReportRepository {
     /// the counted units, plus those that have come in since, less those that have left. A payment
     /// or a cancellation moves no bottle, so it plays no part.
     ///
-    /// This is one statement because hand-overs are stored without the stock's lock.
+    /// This is one statement because shipments and pick-ups are stored without the stock's lock.
     ///
     /// @param departures the orders and sales that have moved no units since the count. They
     ///   replace what is stored about them, which may be missing or have arrived after the count
@@ -141,9 +141,9 @@ class StockReportRepository {
                         """
                         with departure as (
                             select * from unnest(:ids::uuid[], :units::integer[], :handedOver::boolean[])
-                                          as told (id, units, handed_over)),
+                                          as departed (id, units, handed_over)),
                              -- The units that each of these orders has taken from on_hand, and those that are gone.
-                             told_order as (
+                             departed_order as (
                             select case state when 'COMMITTED' then quantity - given_back else written_off end as bought,
                                    d.units as gone, h.updated_at,
                                    case when d.handed_over or h.sent then 0
@@ -159,13 +159,13 @@ class StockReportRepository {
                               and left(reference, 36) <> all(:ids::text[]))
                         select greatest(0, :counted + reported.units + entered.units + came_back.units
                                            - paid.handed_over - paid.written_off)
-                               - (s.on_hand + paid.in_shop + told.in_shop - sales.to_write_off
+                               - (s.on_hand + paid.in_shop + departed.in_shop - sales.to_write_off
                                   -- Writing off what is missing moves no bottle.
-                                  - greatest(0, s.missing - told.to_write_off))
+                                  - greatest(0, s.missing - departed.to_write_off))
                         from stock s,
                              (select coalesce(sum(bought - gone), 0) as in_shop,
                                      coalesce(sum(to_write_off), 0) as to_write_off
-                              from told_order) told,
+                              from departed_order) departed,
                              (select coalesce(sum(d.units - written_off - written_off_elsewhere), 0) as to_write_off
                               from departure d
                               join stock_allotment on sale_id = d.id and state = 'OPEN') sales,
@@ -177,7 +177,7 @@ class StockReportRepository {
                               from later_movement
                               where (kind = 'RECEIVED' or kind = 'CORRECTED' and reference !~ '^(count|till|found)/')
                                 -- The write-off of a paid order ends a shortage in the same transaction.
-                                and not (reference ~ '^shortage/' and at in (select updated_at from told_order))) entered,
+                                and not (reference ~ '^shortage/' and at in (select updated_at from departed_order))) entered,
                              (select coalesce(sum(m.quantity), 0) as units
                               from later_movement m
                               join stock_hold h on h.product_id = :wine

@@ -153,7 +153,7 @@ class StockUpdateController {
     }
 
     enum FileKind {
-        /// Differences with the opposite sign, as a till's report of its sales has them.
+        /// Differences with the opposite sign, as a POS sales report has them.
         SALES,
         DIFFERENCES,
         COUNT

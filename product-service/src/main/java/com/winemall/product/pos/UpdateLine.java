@@ -3,7 +3,7 @@ package com.winemall.product.pos;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A line of a call, or a row of a file.
+/// A line of a request, or a row of a file.
 ///
 /// @param line its position, from 1
 /// @param quantity the quantity, or null if the row cannot be read

@@ -1,4 +1,4 @@
-/// Stock that a point of sale (till) or staff report in a call or a file, as differences or as a
+/// Stock that a point of sale (POS) or staff report in a request or a file, as differences or as a
 /// count (ADR 88). Begin with `UpdateStockHandler`. `RecordPosSaleHandler` of the module `stock`
 /// decides whose bottles such a sale takes.
 @ApplicationModule(allowedDependencies = {"catalogue", "stock"})

@@ -65,7 +65,7 @@ class PriceChangeQueryRepository {
                                 .single());
     }
 
-    /// Staff cannot read thousands of lines, so those that need a look come first: the wines that
+    /// Staff cannot read thousands of lines, so those that need review come first: the wines that
     /// did not follow the change, and then the largest changes in whole percent.
     PageOf<PriceChangeLine> lines(PriceChange change, Paging paging) {
         var page =

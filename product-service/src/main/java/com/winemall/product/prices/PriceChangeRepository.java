@@ -175,7 +175,7 @@ class PriceChangeRepository implements RetentionPolicyProvider {
                 .addKeyValue("step", step)
                 .addKeyValue("changed", prices.size())
                 .addKeyValue("skipped", skipped)
-                .log("prices changed together");
+                .log("bulk price change executed");
     }
 
     /// Returns the prices that the step gives to the wines that are still as it expects them. The

@@ -19,7 +19,7 @@ class CountDeliveryHandler {
     private static final Logger log = LoggerFactory.getLogger(CountDeliveryHandler.class);
 
     /// A request that failed still accepts a delivery for this time: the supplier may have accepted
-    /// the order although its answer was lost.
+    /// the order although its response was lost.
     private static final Duration LATE_DELIVERY_MAX = Duration.ofDays(7);
 
     private final ReplenishmentRepository replenishments;

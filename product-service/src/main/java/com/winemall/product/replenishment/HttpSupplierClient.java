@@ -25,7 +25,7 @@ class HttpSupplierClient implements SupplierClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-    /// For one call. The supplier is known to take ten seconds.
+    /// For one request. The supplier is known to take ten seconds.
     private static final Duration TIME_LIMIT = Duration.ofSeconds(15);
 
     private final RestClient http;
@@ -62,7 +62,7 @@ class HttpSupplierClient implements SupplierClient {
         } catch (ResourceAccessException e) {
             return new Failed(
                     e.contains(HttpTimeoutException.class)
-                            ? "no answer in time"
+                            ? "timeout"
                             : Objects.requireNonNullElse(e.getCause(), e)
                                     .getClass()
                                     .getSimpleName());

@@ -32,7 +32,7 @@ public record Replenishment(
         ORDERED,
         /// All of it was delivered.
         FULFILLED,
-        /// The last call failed, or the supplier refused the order.
+        /// The last attempt failed, or the supplier rejected the order.
         FAILED
     }
 }

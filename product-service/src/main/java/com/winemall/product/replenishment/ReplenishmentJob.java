@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.validation.annotation.Validated;
 
-/// Opens a request for each product that runs low, unless one is already under way. It then calls
+/// Opens a request for each product that runs low, unless one is already in progress. It then calls
 /// the supplier until the supplier accepts the order or the last retry has failed.
 @Component
 class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher {
@@ -132,7 +132,7 @@ class ReplenishmentJob extends LeasedJob<Replenishment> implements StockWatcher 
         logged(Level.WARN, request)
                 .addKeyValue("reason", reason)
                 .addKeyValue("retryIn", delay)
-                .log("supplier call failed");
+                .log("supplier request failed");
     }
 
     /// Marks the request as failed. The stock manager gets an email, and operators get a dead

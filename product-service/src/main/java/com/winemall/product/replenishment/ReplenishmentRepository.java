@@ -45,8 +45,7 @@ class ReplenishmentRepository {
         this.ids = ids;
     }
 
-    /// Opens requests and leases them to the caller. A product is skipped if it has a request under
-    /// way or one that failed recently.
+    /// Opens requests and leases them to the caller. A product is skipped if it has a request in progress or one that failed recently.
     ///
     /// @param failedSince a failure after this counts as recent
     /// @return those that were opened
@@ -130,7 +129,7 @@ class ReplenishmentRepository {
                 .update();
     }
 
-    /// Puts off the next attempt without counting one.
+    /// Postpones the next attempt without counting one.
     void postpone(ReplenishmentId id, Instant nextAttemptAt) {
         jdbc.sql(
                         """
@@ -165,7 +164,7 @@ class ReplenishmentRepository {
                 .optional();
     }
 
-    /// Opens a failed request again, unless another one for its product is under way.
+    /// Opens a failed request again, unless another one for its product is in progress.
     ///
     /// @throws IllegalStateException if there is no such request
     void reopen(ReplenishmentId id, ProductId productId, Instant now) {
@@ -277,7 +276,7 @@ class ReplenishmentRepository {
                 .isPresent();
     }
 
-    /// A delivery means that the supplier has accepted the order, whatever it answered. A failed
+    /// A delivery means that the supplier has accepted the order, whatever its response was. A failed
     /// request stays failed until all of it is delivered.
     private void countForRequest(DeliveryNotice delivery, Instant now) {
         jdbc.sql(

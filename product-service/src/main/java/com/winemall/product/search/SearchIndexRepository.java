@@ -93,15 +93,15 @@ class SearchIndexRepository {
         return Set.copyOf(
                 jdbc.sql(
                                 """
-                                select asked
-                                from unnest(:terms::text[]) asked
+                                select lookup
+                                from unnest(:terms::text[]) lookup
                                 cross join lateral (
                                     select from search_term join product on id = product_id
-                                    where term = asked and status = any(:statuses::text[]) limit 1) found
+                                    where term = lookup and status = any(:statuses::text[]) limit 1) found
                                 """)
                         .param("statuses", statuses)
                         .param("terms", terms.toArray(String[]::new))
-                        .query((row, _) -> row.getString("asked"))
+                        .query((row, _) -> row.getString("lookup"))
                         .list());
     }
 

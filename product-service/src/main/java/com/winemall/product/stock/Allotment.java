@@ -10,10 +10,10 @@ import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The result of a sale's request for units. A sale has at most one allotment, but a refused
+/// The result of a sale's request for units. A sale has at most one allotment, but a rejected
 /// request may be followed by another.
 ///
-/// @param commandId the `AllotStock` it answers, or the `ReturnAllotment` if that came first
+/// @param commandId the `AllotStock` that created it, or the `ReturnAllotment` if that came first
 public record Allotment(SaleId saleId, CommandId commandId, State state) {
 
     Allotment to(State next) {
@@ -21,8 +21,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     }
 
     /// Builds the reply to a command. The command that made this allotment always gets the same
-    /// reply, even after the sale has ended. Any other command is told how many units the sale has,
-    /// or is rejected if the sale has ended.
+    /// reply, even after the sale has ended. The reply to any other command has the sale's current units, or is a rejection if the sale has ended.
     ///
     /// @param wine the product's stock, or null if there is no such product
     AllotmentReply answer(AllotStock asked, @Nullable Stock wine) {
@@ -37,7 +36,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
         };
     }
 
-    /// Whether the command asks an open allotment for more units than it has.
+    /// Whether the command requests more units than the open allotment has.
     boolean growsBy(AllotStock asked) {
         return state instanceof State.Open(var units, _)
                 && units.productId().equals(asked.productId())
@@ -75,11 +74,10 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     ///   open; they are not in `quantity`
     /// @param writtenOff the number of units that were written off while it was open; they are not
     ///   in `quantity`
-    /// @param writtenOffElsewhere further units that were written off when the POS had just taken
-    ///   the sale's rest, and were taken from other claims instead. The sale no longer counts on
-    ///   them, so it gives up as many of the units that come back to it
+    /// @param writtenOffElsewhere further units that were written off when the POS had just taken the sale's remaining units, and were taken from other claims instead. The sale no longer counts on
+    ///   them, so it forfeits as many of the units that are returned to it
     /// @param taken the number of units that were sold at the POS; they are not in `quantity`
-    /// @param restored how many of those have come back; they count as newly granted, so that
+    /// @param restored how many of those were returned; they count as newly granted, so that
     ///   `taken` never falls
     public record Units(
             ProductId productId,
@@ -191,17 +189,16 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
 
         /// The sale has ended.
         ///
-        /// @param rest the number of units that went back to the stock
+        /// @param rest the number of units that were returned to the stock
         record Returned(Units units, int rest) implements State {}
 
-        /// There were too few units. The refusal is stored, so that a repeated command gets the
-        /// same answer.
+        /// There were too few units. The rejection is stored, so that a duplicate command gets the same reply.
         ///
         /// @param available the number of units that a new order could have had at that moment
         record Refused(int requested, int available) implements State {}
 
         /// The sale ended before it requested units. This is stored, so that a late request is
-        /// refused.
+        /// rejected.
         record Forgone() implements State {}
     }
 }

@@ -80,7 +80,7 @@ final class Allotments {
                                 open.rest() - givenBack - writtenOff)));
     }
 
-    /// Removes units that were sold at the POS, and notes that the sale must be told.
+    /// Removes units that were sold at the POS, and marks the sale for notification.
     void take(SaleId saleId, int sold) {
         var allotment = Objects.requireNonNull(bySale.get(saleId));
         var open = Objects.requireNonNull(open(saleId));
@@ -90,7 +90,7 @@ final class Allotments {
         notices.put(saleId, new AllotmentTaken(id, saleId, units.taken()));
     }
 
-    /// Gives units back to the open sales that lost some to the point of sale, the oldest first,
+    /// Restores units to the open sales that lost some to the point of sale, the oldest first,
     /// and marks these sales for notification. A sale accepts any reply with more units.
     ///
     /// @return how many of the units the sales got
@@ -160,7 +160,7 @@ final class Allotments {
         return allotment;
     }
 
-    /// Ends the sale's allotment. What its orders give back later goes to the stock.
+    /// Ends the sale's allotment. Units that its orders release later go to the stock.
     AllotmentReturned close(ReturnAllotment command) {
         return new AllotmentReturned(command.commandId(), command.saleId(), closed(command));
     }
@@ -201,7 +201,7 @@ final class Allotments {
         return change(saleId, -quantity).units().price();
     }
 
-    /// Moves units from an order back to its open sale.
+    /// Returns units from an order to its open sale.
     void takeBack(SaleId saleId, int quantity) {
         change(saleId, quantity);
     }

@@ -5,7 +5,7 @@ import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
-/// Announces the new positions of backorders.
+/// Publishes the new positions of backorders.
 @Component
 class BackorderPositionJob implements PollingJob {
 

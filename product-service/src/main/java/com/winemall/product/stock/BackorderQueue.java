@@ -23,8 +23,7 @@ final class BackorderQueue {
         this.holds = holds;
     }
 
-    /// Paid orders that are short come before the backorders. Stops at the first order that wants
-    /// more than there is.
+    /// Paid orders that are short come before the backorders. Stops at the first order that needs more units than are free.
     void serve(Stock stock) {
         shortages.settle(stock);
         for (var head = stock.head(); head != null; head = stock.head()) {

@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Corrects the number of units on hand: some broke, were found, or were entered wrong.
+/// Corrects the number of units on hand: some broke, were found, or were entered incorrectly.
 @Component
 @Transactional
 public class CorrectStockHandler {

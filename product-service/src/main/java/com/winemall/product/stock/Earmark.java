@@ -7,9 +7,9 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 
 /// Units that are set aside for a sale and not in its allotment yet. They count as held.
 ///
-/// @param commandId the `EarmarkStock` that it answers
+/// @param commandId the `EarmarkStock` that it replies to
 /// @param version the version of the sale's plan
-/// @param wanted the units that the sale asks for; 0 once it has its allotment
+/// @param wanted the units that the sale requests; 0 once it has its allotment
 /// @param units the units set aside so far; may exceed `wanted` if more were received for the sale
 /// @param behind a sequence in the product's backorder queue. Orders up to it came before the sale,
 ///   and get units first
@@ -32,7 +32,7 @@ public record Earmark(
     }
 
     /// Returns the earmark after these units were sold at the POS. A sale that had all its units
-    /// wants fewer from now on, because it would not open with one missing.
+    /// requests fewer from now on, because it would not open with one missing.
     Earmark without(int sold) {
         int left = units - sold;
         int stillWanted = missing() > 0 ? wanted : Math.min(wanted, Math.max(1, left));

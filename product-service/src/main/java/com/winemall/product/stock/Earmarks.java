@@ -41,7 +41,7 @@ final class Earmarks {
         changed.add(saleId);
     }
 
-    /// Adds units that the caller has taken from the stock, and notes that the sale must be told.
+    /// Adds units that the caller has taken from the stock, and marks the sale for notification.
     void add(Earmark earmark, int units) {
         put(earmark.plus(units));
         grown.add(earmark.saleId());
@@ -54,7 +54,7 @@ final class Earmarks {
                 .toList();
     }
 
-    /// Removes units that were sold at the POS, and notes that a planned sale must be told.
+    /// Removes units that were sold at the POS, and marks a planned sale for notification.
     void take(Earmark earmark, int units) {
         var left = earmark.without(units);
         put(left);

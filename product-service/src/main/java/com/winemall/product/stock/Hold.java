@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of one product's units for one order.
 ///
-/// @param commandId the `ReserveStock` it answers, or the command that released the order's stock
+/// @param commandId the `ReserveStock` that created it, or the command that released the order's stock
 ///   if that arrived first
 /// @param customerId the customer ID; absent if the releasing command arrived first
 /// @param saleId the sale that the units belong to
@@ -37,7 +37,7 @@ public record Hold(
         return with(quantity, title, unitPrice, next);
     }
 
-    /// Returns the hold with only these units, for an order that gives up a part before it is paid.
+    /// Returns the hold with only these units, for an order that is partially cancelled before it is paid.
     Hold keeping(int units) {
         return with(units, title, unitPrice, state);
     }
@@ -48,7 +48,7 @@ public record Hold(
         return with(quantity, stock.title(), stock.price(), new State.Held(expiresAt));
     }
 
-    /// Returns the units that the order has paid for and not given up.
+    /// Returns the units that the order has paid for and not cancelled.
     int paidUnits() {
         return state instanceof State.Committed(_, int back, int lost) ? quantity - back - lost : 0;
     }
@@ -88,8 +88,7 @@ public record Hold(
         record Backordered(long sequence, int position, Instant waitUntil, Duration holdWhenServed)
                 implements State {}
 
-        /// There were too few units. The refusal is stored, so that a repeated command gets the
-        /// same answer.
+        /// There were too few units. The rejection is stored, so that a duplicate command gets the same reply.
         ///
         /// @param available the number of units that a new order could have had at that moment
         record Refused(CancelReason reason, int available) implements State {}
@@ -97,13 +96,11 @@ public record Hold(
         /// The order is paid and the units have left the stock.
         ///
         /// @param heldUntil when the hold would have expired
-        /// @param givenBack the number of units that the order gave up and that are for sale again
-        /// @param writtenOff the number of units that the order gave up and that cannot be sold
-        ///   again
+        /// @param givenBack the number of units that were removed from the order and are for sale again
+        /// @param writtenOff the number of units that were removed from the order and cannot be sold again
         record Committed(Instant heldUntil, int givenBack, int writtenOff) implements State {
 
-            /// Applies an adjustment. The units that the order keeps only ever fall, and those that
-            /// it gives back only ever rise, so a repeated or late command has no effect. The
+            /// Applies an adjustment. The units that the order keeps only ever fall, and those that are restocked only ever rise, so a duplicate or late command has no effect. The
             /// others are written off.
             Committed adjusted(int sold, AdjustedLine left) {
                 int kept = Math.min(sold - givenBack - writtenOff, left.quantity());
@@ -112,8 +109,8 @@ public record Hold(
             }
         }
 
-        /// The order has ended. The hold is kept, so that a `ReserveStock` that arrives after the
-        /// `ReleaseStock` is refused.
+        /// The order has ended. The hold is retained, so that a `ReserveStock` that arrives after the
+        /// `ReleaseStock` is rejected.
         record Released() implements State {}
 
         /// Units of the unpaid order were sold at the POS, so the order cannot be paid.
@@ -122,9 +119,9 @@ public record Hold(
         /// The hold expired and the units are for sale again.
         record Expired(Instant expiredAt) implements State {}
 
-        /// The order was paid, then ended, and the units came back.
+        /// The order was paid, then ended, and its units were returned.
         ///
-        /// @param writtenOff the number of units that did not come back
+        /// @param writtenOff the number of units that were not restocked
         record Returned(int writtenOff) implements State {}
     }
 }

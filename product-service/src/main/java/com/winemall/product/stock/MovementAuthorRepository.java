@@ -2,7 +2,7 @@ package com.winemall.product.stock;
 
 import com.winemall.contracts.ProductId;
 
-/// Notes in the ledger which member of staff or API key has entered a movement.
+/// Records in the ledger which member of staff or API key has entered a movement.
 public interface MovementAuthorRepository {
 
     /// Call it in the transaction that has stored the movement.

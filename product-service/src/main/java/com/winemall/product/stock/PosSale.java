@@ -63,7 +63,7 @@ final class PosSale {
         }
     }
 
-    /// The whole hold ends, and its other units go back to where they came from. Within an
+    /// The whole hold ends, and its other units return to their source. Within an
     /// allocation, a customer who has ordered has a better claim than one who has not.
     private void takeHeld(Hold hold) {
         var sale =

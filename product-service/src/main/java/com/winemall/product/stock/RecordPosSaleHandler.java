@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Records that units have left the shop without an order. That has happened, so it is never
-/// refused (ADR 88). A method that takes units returns empty if there is no such product.
+/// rejected (ADR 88). A method that takes units returns empty if there is no such product.
 @Component
 @Transactional
 public class RecordPosSaleHandler {
@@ -64,7 +64,7 @@ public class RecordPosSaleHandler {
         log.atInfo()
                 .addKeyValue("productId", productId)
                 .addKeyValue("quantity", units)
-                .log("stock taken back at the POS");
+                .log("stock added from the POS");
     }
 
     /// Returns what a sale would take now.

@@ -13,7 +13,7 @@ import com.winemall.product.stock.Hold.State;
 import java.util.List;
 import java.util.Map;
 
-/// Takes back the units of orders that shrink or end. They go to the sale that they came from while
+/// Returns the units of orders that are adjusted or end. They go to the sale that they came from while
 /// it is open, and otherwise to the stock.
 final class ReturnRules {
 
@@ -36,8 +36,7 @@ final class ReturnRules {
         this.movements = movements;
     }
 
-    /// Takes back the removed units of an order that goes on. The rest comes back when the order
-    /// ends.
+    /// Returns the units that a partial cancellation removed. The others are returned when the order ends.
     StockReply adjust(AdjustHold command) {
         for (var left : command.left()) {
             var hold = holds.of(command.orderId(), left.productId());
@@ -58,8 +57,7 @@ final class ReturnRules {
         return new HoldAdjusted(command.commandId(), command.orderId(), command.orderVersion());
     }
 
-    /// Takes back units of a paid order that goes on. An open sale has to get its units back,
-    /// because it offers them again if the order ends later.
+    /// Restocks units of a partially cancelled paid order. Units of an open sale must return to it, because it offers them again if the order ends later.
     private void takeBack(
             AdjustHold command, Hold hold, State.Committed before, State.Committed after) {
         holds.put(hold.to(after));
@@ -79,7 +77,7 @@ final class ReturnRules {
         backorders.serve(stock(hold.productId()));
     }
 
-    /// The saga also releases a reservation whose answer it never received, so there may be no
+    /// The saga also releases a reservation whose reply it never received, so there may be no
     /// hold.
     StockReply release(ReleaseStock command) {
         StockBatch.merged(command.lines())
@@ -144,7 +142,7 @@ final class ReturnRules {
                 holds.put(hold.to(new State.Released()));
                 backorders.serve(stock);
             }
-            // These holds have already ended, so there is nothing to give back.
+            // These holds have already ended, so there is nothing to release.
             case State.Refused _,
                     State.Committed _,
                     State.Released _,

@@ -6,7 +6,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Shows the stock of a new or changed product to the [StockWatcher]s: it may be below a new
+/// Passes the stock of a new or changed product to the [StockWatcher]s: it may be below a new
 /// reorder point, for example.
 @Component
 @Transactional(propagation = Propagation.MANDATORY)

@@ -61,7 +61,7 @@ final class SaleStock {
         var before = earmarks.of(command.saleId());
         var stock = stocks.get(command.productId());
         if (stock == null) {
-            // The product is unknown. The earmark is emptied but kept with the new version, so that
+            // The product is unknown. The earmark is emptied but retained with the new version, so that
             // an older command that arrives late has no effect.
             if (before != null) {
                 earmarks.put(
@@ -150,7 +150,7 @@ final class SaleStock {
                 command.commandId(), command.saleId(), open == null ? 0 : open.units().givenUp());
     }
 
-    /// Raises the units that an open allotment has given up to these totals, as far as no order has
+    /// Raises an open allotment's returned and written-off units to these totals, as far as no order has
     /// them. Units are written off before the backorders are filled, so that no order gets them.
     /// Those that the POS has just taken are written off at the cost of the weakest claims, as if
     /// the POS had come second (ADR 88).
@@ -203,7 +203,7 @@ final class SaleStock {
                         unitsOf(targetRelease));
     }
 
-    /// Transfers the rest of an allotment to another sale, or releases it if no sale can take it.
+    /// Transfers the remaining units of an allotment to another sale, or releases it if no sale can take it.
     /// The other sale gets the units ahead of the backorders, so that they are never on the shelf
     /// in between.
     private void passOn(ProductId productId, int units, @Nullable SaleId targetRelease) {

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Keeps the [Deficit] of each product in one batch. The newest paid orders that are still in the
+/// Tracks the [Deficit] of each product in one batch. The newest paid orders that are still in the
 /// shop are short, and every unit that comes in goes to them first.
 final class Shortages {
 
-    private static final String NOT_IN_BOOKS = "The shop had more than the books said";
-    private static final String WRITTEN_OFF = "A paid order gave up what was missing";
+    private static final String NOT_IN_BOOKS = "More stock found than recorded";
+    private static final String WRITTEN_OFF = "Missing units written off by a paid order";
 
     private final Instant now;
     private final Allotments allotments;
@@ -54,7 +54,7 @@ final class Shortages {
         settle(stock);
     }
 
-    /// Notes an order that was paid in this batch.
+    /// Records an order that was paid in this batch.
     void add(Hold paid) {
         unsent.computeIfPresent(
                 paid.productId(),

@@ -169,7 +169,7 @@ public final class Stock {
         return isReplenished() || isDepleted() ? versionBefore + 1 : versionBefore;
     }
 
-    /// Returns what to order from the supplier. More is ordered if a reservation was refused, if
+    /// Returns what to order from the supplier. More is ordered if a reservation was rejected, if
     /// the last unit was sold while there are backorders, or if the units have changed and are at
     /// or below the reorder point.
     Optional<ReorderNeed> reorderNeed() {
@@ -203,12 +203,12 @@ public final class Stock {
     /// An inclusive range of free units.
     public record Tolerance(long freeMin, long freeMax) {}
 
-    /// Notes that a reservation wanted more units than there are.
+    /// Records that a reservation requested more units than there are.
     void markShort() {
         isShort = true;
     }
 
-    /// Notes that the product is new or was changed, so that reorders and advertisements are
+    /// Marks the product as new or changed, so that reorders and advertisements are
     /// checked.
     void review() {
         reviewed = true;
@@ -292,7 +292,7 @@ public final class Stock {
         changed = true;
     }
 
-    /// Takes sold units back. They stay held until the caller gives them to a sale or the stock.
+    /// Restocks sold units. They stay held until the caller releases them to a sale or the stock.
     void takeBack(int quantity) {
         onHand += quantity;
         held += quantity;

@@ -42,8 +42,8 @@ import java.util.stream.Stream;
 /// stored together. A hundred orders for one product thus cost one update of its stock.
 ///
 /// A command may be delivered twice, and a compensation may arrive before the command that it
-/// undoes. A repeated command finds the holds it made and gets the same answer. A compensation that
-/// finds no hold leaves a tombstone, which refuses the late command.
+/// undoes. A duplicate command finds the holds it made and gets the same reply. A compensation that
+/// finds no hold leaves a tombstone, which rejects the late command.
 ///
 /// Returned units go to the sale that they came from while it is open. Otherwise they go to the
 /// product's backorders and to planned sales that lack units, and the rest goes back on the shelf.
@@ -66,7 +66,7 @@ public final class StockBatch {
     /// @param allotments the allotments of the sales of this batch and of its holds
     /// @param earmarks the earmarks of these products
     /// @param holds the holds of the orders of this batch
-    /// @param expired holds that have just ended and whose units come back
+    /// @param expired holds that have just expired and whose units are released
     public StockBatch(
             Instant now,
             Collection<Stock> stocks,
@@ -127,10 +127,9 @@ public final class StockBatch {
         return outcome;
     }
 
-    /// Extends an order's hold. A customer's own request is refused if there are backorders for one
-    /// of its products. A repeated command finds the hold already extended, and gets the same
-    /// answer. A hold that already lasts longer than requested is not shortened, but its request is
-    /// refused too if there are backorders.
+    /// Extends an order's hold. A customer's own request is rejected if there are backorders for one
+    /// of its products. A duplicate command finds the hold already extended, and gets the same reply. A hold that already lasts longer than requested is not shortened, but its request is
+    /// rejected too if there are backorders.
     public ExtensionReply handle(ExtendHold command) {
         var lines = holds.notReleased(command.orderId());
         if (lines.isEmpty() || !lines.stream().allMatch(hold -> canExtend(hold, command))) {
@@ -208,7 +207,7 @@ public final class StockBatch {
         return take(new StockMovement(productId, StockMovement.Kind.POS, -units, reference));
     }
 
-    /// Adds units that a till reports, such as those of a voided sale. They first undo the units
+    /// Adds units that the POS reports, such as those of a voided sale. They first undo the units
     /// that were booked as found, so that voiding a mistyped sale does not add bottles (ADR 88).
     /// The batch must have all claims to the product's units.
     ///
@@ -219,9 +218,9 @@ public final class StockBatch {
         int undone = Math.clamp(found, 0, units);
         stock.receive(units - undone);
         var kind = StockMovement.Kind.CORRECTED;
-        movements.add(new StockMovement(productId, kind, units, reference, "Reported by a till"));
+        movements.add(new StockMovement(productId, kind, units, reference, "Reported by the POS"));
         if (undone > 0) {
-            var reason = "The till had sold more than the books said";
+            var reason = "Reversal of stock recorded as found at the POS";
             movements.add(
                     new StockMovement(
                             productId, kind, -undone, StockMovement.FOUND + reference, reason));
@@ -263,13 +262,12 @@ public final class StockBatch {
         return taking;
     }
 
-    /// Takes a product off sale, or brings it back. Orders that have units or are backordered go
-    /// on.
+    /// Takes a product off sale, or puts it on sale again. Orders that have units or are backordered continue.
     public void setForSale(ProductId productId, boolean forSale) {
         stock(productId).setForSale(forSale);
     }
 
-    /// Notes that the product is new or was changed, so that reorders and advertisements are
+    /// Marks the product as new or changed, so that reorders and advertisements are
     /// checked.
     public void review(ProductId productId) {
         stock(productId).review();
@@ -340,8 +338,7 @@ public final class StockBatch {
         return earmarks.announcements();
     }
 
-    /// Messages to order-service about what the POS has taken from sales and paid orders or has
-    /// given back, for the outbox.
+    /// Messages to order-service about what the POS has taken from sales and paid orders or has returned, for the outbox.
     public List<OrderReply> notices() {
         List<OrderReply> notices = new ArrayList<>(earmarks.notices());
         notices.addAll(allotments.notices());
@@ -354,7 +351,7 @@ public final class StockBatch {
     }
 
     /// Messages to the sagas of backorders, and of those that lost their units. They need the
-    /// outbox because they answer no command, so a redelivered poll would not produce them again.
+    /// outbox because they reply to no command, so a redelivered poll would not produce them again.
     public List<StockReply> announcements() {
         var taken =
                 holds.changed().stream()
@@ -364,7 +361,7 @@ public final class StockBatch {
     }
 
     /// Events about products, for the outbox. Availability is compared before and after the whole
-    /// batch: units that came back and were reserved again in one batch make no event.
+    /// batch: units that were released and reserved again in one batch make no event.
     public List<ProductEvent> events() {
         return stocks.values().stream().flatMap(stock -> stock.events(now).stream()).toList();
     }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Stores what a transaction has changed, and sends the messages that answer no command: those to
+/// Stores what a transaction has changed, and sends the messages that reply to no command: those to
 /// the sagas of backorders, those to planned sales, and events about products. A redelivered poll
 /// would not produce them again, so they go through the outbox.
 @Component

@@ -48,7 +48,7 @@ public class StockCommandHandler {
         this.clock = clock;
     }
 
-    /// @return one answer for each command, in the same order
+    /// @return one reply for each command, in the same order
     public List<Outgoing> handle(List<? extends ProductCommand> commands) {
         var now = clock.instant();
         var scope = scopeOf(commands);

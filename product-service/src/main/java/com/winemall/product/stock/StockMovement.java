@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record StockMovement(
         ProductId productId, Kind kind, int quantity, String reference, @Nullable String reason) {
 
-    /// Begins the reference of units that have left the shop although the books did not have them.
+    /// Begins the reference of units that have left the shop although the ledger did not have them.
     public static final String FOUND = "found/";
 
     StockMovement(ProductId productId, Kind kind, int quantity, String reference) {
@@ -30,8 +30,7 @@ public record StockMovement(
         CORRECTED,
         /// The units were sold at the POS.
         POS,
-        /// Paid orders gave up these units for the POS, or got them back if the quantity is
-        /// negative.
+        /// These units were taken from paid orders for a POS sale, or returned to them if the quantity is negative.
         SHORT
     }
 }

@@ -12,7 +12,7 @@ final class StockReplies {
 
     private StockReplies() {}
 
-    /// Derives the message id from the command, so that a repeated reply has the same id. The id
+    /// Derives the message id from the command, so that a duplicate reply has the same id. The id
     /// also contains the position of a backorder, or the earmarked units of a planned sale, because
     /// each change of these is a new reply.
     static Outgoing outgoing(StockReply reply) {

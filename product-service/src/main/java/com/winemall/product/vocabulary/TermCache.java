@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.springframework.stereotype.Component;
 
-/// Keeps the [TermLists] in memory. A change that was made through another instance takes effect
+/// Caches the [TermLists] in memory. A change that was made through another instance takes effect
 /// here within a second.
 ///
 /// Both methods may query the database, so do not call them while a row is being mapped.

@@ -99,7 +99,7 @@ class HttpSupplierClientTest {
     void a_late_answer_is_a_failure() {
         silent = true;
 
-        assertThat(supplier().order(REQUEST)).isEqualTo(new Failed("no answer in time"));
+        assertThat(supplier().order(REQUEST)).isEqualTo(new Failed("timeout"));
     }
 
     @Test

@@ -29,7 +29,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// Sales, ordinary orders and backorders compete for a few bottles. Commands are repeated, late, or
-/// arrive after their compensation. [StockBatch] has to give the same answers as the simple model
+/// arrive after their compensation. [StockBatch] has to give the same replies as the simple model
 /// [NaiveStock]. `-Dwinemall.simulation.seeds=100000` tries more seeds,
 /// `-Dwinemall.simulation.first=…` others.
 class AllotmentSimulation {

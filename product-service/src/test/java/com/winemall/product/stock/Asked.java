@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the commands of sales and their orders. A repeated command has the same id.
+/// Creates the commands of sales and their orders. A duplicate command has the same id.
 public final class Asked {
 
     public static final Duration HOLD = Duration.ofMinutes(6);

@@ -90,7 +90,7 @@ final class NumberColumn {
         return mark.isProven();
     }
 
-    /// Returns empty if the cell is empty, or has given the row a fault.
+    /// Returns empty if the cell is empty, or has given the row an error.
     Optional<BigDecimal> read(WrittenRow row) {
         var text = row.take(mark.field());
         if (text.isEmpty()) {

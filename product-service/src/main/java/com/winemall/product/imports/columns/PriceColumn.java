@@ -82,7 +82,7 @@ final class PriceColumn {
         var cells = WineList.values(file, FIELD);
         boolean areWhole = cells.stream().allMatch(WHOLE.asMatchPredicate());
         boolean isProgram = mode == ImportMode.ALL_OR_NOTHING;
-        // The shop's own file counts minor units, and so do programs, which use its titles.
+        // The shop's own file counts minor units, and so do integrations, which use its titles.
         this.isOwnFormat = isOwnFile(file) || (title.equals(FIELD) && isProgram && areWhole);
         this.hasForeignTitle =
                 WineList.priceFields(file).stream()
@@ -106,8 +106,7 @@ final class PriceColumn {
         this.vat = isAskedAbout(file, mode) ? vat(title, certain) : null;
     }
 
-    /// Whether the merchant has to say what the prices are for, and whether they include VAT. No
-    /// title tells that reliably.
+    /// Whether the merchant has to say what the prices are for, and whether they include VAT. No title shows that reliably.
     static boolean isAskedAbout(MappedFile file, ImportMode mode) {
         return mode == ImportMode.GUIDED
                 && !isOwnFile(file)

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Answers the questions of one list, and notes them and the results for the preview. The
+/// Answers the questions of one list, and records them and the results for the preview. The
 /// merchant's answer comes first, then the answer for an earlier file, and then the presumed one.
 public final class QuestionResolver {
 

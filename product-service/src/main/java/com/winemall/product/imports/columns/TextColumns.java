@@ -27,7 +27,7 @@ final class TextColumns {
     private static final List<String> NAMES = Translations.namesOf("name");
 
     /// Cafe24 has codes of its own in place of the producer and the country.
-    private static final String INTERNAL_CODE = "it is a code of another program";
+    private static final String INTERNAL_CODE = "it is an internal code of another application";
 
     private final MappedFile file;
     private final WordParser words = new WordParser();

@@ -39,7 +39,7 @@ final class TypeColumns {
 
     void read(WrittenRow row) {
         row.take(FIELD);
-        // Many lists call a Champagne white, and tell its type only by its region.
+        // Many lists call a Champagne white, and show its type only by its region.
         boolean asksPlaces =
                 row.isGuided()
                         && sources.stream().noneMatch(it -> words(row.text(it)).namesStyle());

@@ -168,7 +168,7 @@ public final class WineList {
                 .allMatch(field -> field.equals(exception) || row.get(field).isEmpty());
     }
 
-    /// Reads all cells of a wine, so that all its faults are named at once.
+    /// Reads all cells of a wine, so that all its errors are named at once.
     private SheetRow read(MappedFile.Row source, UnaryOperator<String> written) {
         var row = new WrittenRow(source.number(), written, readings, mode);
         ProductSheet.COLUMNS.stream()

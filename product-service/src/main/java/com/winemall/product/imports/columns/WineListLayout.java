@@ -19,7 +19,7 @@ public final class WineListLayout {
 
     public static final ImportLayout LAYOUT = layout(_ -> true);
 
-    /// For programs, which see no preview. A guessed column must not add or archive wines
+    /// For integrations, which see no preview. A guessed column must not add or archive wines
     /// unreviewed, and their import has no job that downloads photos.
     static final ImportLayout OF_PROGRAMS = layout(it -> !it.matches("price\\d+|archived|photos"));
 

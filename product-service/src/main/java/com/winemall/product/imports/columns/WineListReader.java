@@ -72,7 +72,7 @@ public class WineListReader {
                         !it.equals("price") || OTHER_PRICES.in(file.title(it)).contains("OTHER"));
     }
 
-    /// Keeps the choice of columns and the answers of a list that has been planned.
+    /// Saves the choice of columns and the answers of a list that has been planned.
     public void remember(WineList list) {
         choices.remember(list.file());
         list.file()
@@ -80,7 +80,7 @@ public class WineListReader {
                 .ifPresent(it -> remembered.add(it, list.readings().answersUsed()));
     }
 
-    /// Reads a program's file by its titles alone, so that no choice in the console changes what it
+    /// Reads an integration's file by its titles alone, so that no choice in the console changes what it
     /// means.
     public WineList byTitles(byte[] file) {
         var sheet = SpreadsheetReader.read(file);

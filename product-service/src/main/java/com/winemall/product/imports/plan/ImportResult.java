@@ -25,7 +25,7 @@ public interface ImportResult {
                 columnsLeftOut);
     }
 
-    /// Returns the faults of the rows, or else their warnings.
+    /// Returns the errors of the rows, or else their warnings.
     static List<InvalidCell> cells(List<RemarkedRow> rows, boolean areFaults) {
         return rows.stream()
                 .flatMap(row ->

@@ -40,8 +40,8 @@ public class ImportRules {
     /// Returns the wine as it would be after the step.
     ///
     /// @param before the previous cells, or null for a new wine
-    /// @param remarks the list to which faults are added, at most one for each field
-    /// @return null if the list has a fault
+    /// @param remarks the list to which errors are added, at most one for each field
+    /// @return null if the list has an error
     public @Nullable NewProduct apply(
             ImportStep step, @Nullable Map<String, String> before, List<ImportRemark> remarks) {
         Map<String, String> cells = new HashMap<>(before == null ? Map.of() : before);
@@ -107,7 +107,7 @@ public class ImportRules {
                 "differs from that of the wine with this sku, barcode or LWIN; give a new wine a number of its own");
     }
 
-    /// A fault replaces the warnings about its field.
+    /// An error replaces the warnings about its field.
     private static void addFault(List<ImportRemark> remarks, ImportRemark fault) {
         remarks.removeIf(it -> !it.fault() && it.field().equals(fault.field()));
         if (remarks.stream().noneMatch(it -> it.field().equals(fault.field()))) {

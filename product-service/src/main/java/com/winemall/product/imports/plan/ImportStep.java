@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What one row of a list is going to do to one wine. The steps of a running import are kept as
+/// What one row of a list is going to do to one wine. The steps of a running import are stored as
 /// JSON in `product_import_batch` and `product_import_draft`, so a new field has to be nullable.
 ///
 /// @param row the spreadsheet row number

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// A draft from a row that lacks something which every wine needs (ADR 102). It is no product yet,
 /// so nothing can list or sell it.
 ///
-/// @param importId the import ID, or null if that import is no longer kept
+/// @param importId the import ID, or null if that import is no longer retained
 /// @param step the step that adds the wine once it has all its cells
-/// @param remarks its faults name the fields that it lacks
+/// @param remarks its errors name the fields that it lacks
 /// @param photos the addresses that its row has named
 public record IncompleteWine(
         @Nullable UUID importId, ImportStep step, List<ImportRemark> remarks, List<String> photos) {
@@ -37,7 +37,7 @@ public record IncompleteWine(
     private static final Set<String> VISIBILITY =
             Set.of(ProductSheet.STATUS, ProductSheet.FOR_SALE, "archived");
 
-    /// Removes the cells that cannot be read and that a wine can do without, and turns their faults
+    /// Removes the cells that cannot be read and that a wine can do without, and turns their errors
     /// into warnings.
     ///
     /// @return whether such a cell may hide the wine, so that a new one must not be published
@@ -57,7 +57,7 @@ public record IncompleteWine(
         return mayBeHidden;
     }
 
-    /// Returns the step without the cells that have faults. The name stays, because the merchant
+    /// Returns the step without the cells that have errors. The name stays, because the merchant
     /// knows the draft by it.
     public static ImportStep withoutFaultyCells(ImportStep step, List<ImportRemark> remarks) {
         Map<String, String> cells = new HashMap<>(step.cells());
@@ -71,7 +71,7 @@ public record IncompleteWine(
         return step.with(cells);
     }
 
-    /// Whether a fault leaves open which wine the row means.
+    /// Whether an error leaves open which wine the row means.
     static boolean lacksIdentity(List<ImportRemark> remarks) {
         return !Collections.disjoint(lacking(remarks), IDENTITY);
     }

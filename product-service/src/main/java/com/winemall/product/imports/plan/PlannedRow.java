@@ -27,7 +27,7 @@ public record PlannedRow(
         List<ChangedCell> changes,
         List<ImportRemark> remarks) {
 
-    /// Only the faults and the name are kept, because warnings about a wine that is not imported
+    /// Only the errors and the name are kept, because warnings about a wine that is not imported
     /// would hide them.
     static PlannedRow leftOut(int number, Map<String, String> wine, List<ImportRemark> remarks) {
         return new PlannedRow(

@@ -42,7 +42,7 @@ public final class KnownWines {
         keys(wine).forEach(key -> byKey.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(wine));
     }
 
-    /// Notes that an earlier row gives this SKU to a wine, so that no later row can have it.
+    /// Records that an earlier row gives this SKU to a wine, so that no later row can have it.
     public void addSku(String sku, Map<String, String> wine) {
         byKey.putIfAbsent(List.of("sku", sku), new ArrayList<>(List.of(wine)));
     }
@@ -56,8 +56,7 @@ public final class KnownWines {
         return byKey.getOrDefault(List.of("sku", sku), List.of());
     }
 
-    /// @param mayChangeRegion whether the row may mean a wine of its name with another region. It
-    ///   is asked only if no such wine has the row's region
+    /// @param mayChangeRegion whether the row may mean a wine of its name with another region. It is tested only if no such wine has the row's region
     /// @return empty for a new wine; several if the shop has the wine more than once
     public List<Map<String, String>> find(
             Map<String, String> row, Predicate<Map<String, String>> mayChangeRegion) {

@@ -35,7 +35,7 @@ public class ProductSheet {
     public static final String STATUS = "status";
     static final String SCORES = "scores";
 
-    /// Programs may rely on the order of these columns, so any other field comes after them.
+    /// Integrations may rely on the order of these columns, so any other field comes after them.
     private static final String FIRST_COLUMNS =
             """
             id name producer type country region grapes vintage nonVintage bottleMl packSize lwin abv

@@ -37,7 +37,7 @@ public final class NumberParser {
             Pattern.compile(
                     "[nm][./]?v\\.?|non?-?vintage|nonmillésimé|s[./]?a\\.?|o\\.?j\\.?|논빈티지|넌빈티지|100[01]");
 
-    /// Programs write 0 or -1 for an unknown year, and Vivino and CellarTracker 8888 and 9999.
+    /// Applications write 0 or -1 for an unknown year, and Vivino and CellarTracker 8888 and 9999.
     private static final Set<String> UNKNOWN_YEARS =
             Set.of("0", "0.0", "0000", "-1", "8888", "9999");
 

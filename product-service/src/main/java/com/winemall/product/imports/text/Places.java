@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Compares regions, and tells the country from a region or from a word such as `French`.
+/// Compares regions, and infers the country from a region or from a word such as `French`.
 public final class Places {
 
     private static final Map<String, List<String>> BY_COUNTRY = byCountry();

@@ -15,7 +15,7 @@ public final class ProducerNames {
 
     private static final Pattern WITH_ADDITION = Pattern.compile("(.+?)(?:, | - | \\()(.+?)\\)?");
 
-    /// A longer name or producer is refused anyway.
+    /// A longer name or producer is rejected anyway.
     private static final int LENGTH_MAX = 200;
 
     /// Shorter words are mostly articles, which two names share by chance.

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.springframework.web.util.HtmlUtils;
 
 /// Reads countries, grapes and other words as people write them in a list of wines. A list repeats
-/// the same words thousands of times, so an instance remembers what it has read.
+/// the same words thousands of times, so an instance caches its results.
 public final class WordParser {
 
     private static final List<String> LANGUAGES =

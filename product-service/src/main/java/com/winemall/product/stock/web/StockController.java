@@ -149,7 +149,7 @@ class StockController {
                 .orElseThrow(() ->
                         new ProblemException(
                                 ProductProblem.SALE_NOT_PLANNED,
-                                "Nothing was counted. Name another sale, or none"));
+                                "No stock was received. Specify another sale, or none"));
     }
 
     /// @param id the product ID
