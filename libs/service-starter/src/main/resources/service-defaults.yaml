@@ -48,10 +48,10 @@ spring:
   # retry. JdbcClient and Spring Data's repositories translate their exceptions themselves.
   persistence.exceptiontranslation.enabled: false
   flyway:
-    # The all-in-one program has a directory for each service.
+    # The all-in-one process has a directory for each service.
     locations: ["classpath:db/starter", "classpath:${winemall.migrations-directory:db/migration}"]
     # Lets an older version start on the schema of a newer one, during a rolling update or a rollback. VersionGuards
-    # refuses the data that it cannot handle.
+    # rejects the data that it cannot handle.
     ignore-migration-patterns: ["*:future"]
     connect-retries: 20
     connect-retries-interval: 1s
@@ -102,7 +102,7 @@ spring:
   jackson:
     default-property-inclusion: non_null
     deserialization:
-      # Refuse 1.5 or "1" where an integer is expected.
+      # Reject 1.5 or "1" where an integer is expected.
       accept-float-as-int: false
       fail-on-null-for-primitives: true
       fail-on-trailing-tokens: true
@@ -110,7 +110,7 @@ spring:
       allow-coercion-of-scalars: false
     datatype:
       enum:
-        # Refuse a number where an enum constant is expected.
+        # Reject a number where an enum constant is expected.
         fail-on-numbers-for-enums: true
   mvc.problemdetails.enabled: false
   # Downloads get as long as the gateway gives them. Tomcat would cut them off after 30 s.
@@ -152,7 +152,7 @@ management:
   observations.enable.tasks.scheduled: false
 
 springdoc:
-  # The gateway joins these documents. Unless that is asked for, springdoc advises to switch them off.
+  # The gateway joins these documents. Unless they are enabled explicitly, springdoc advises to switch them off.
   api-docs.enabled: true
   api-docs.path: /v3/api-docs
   # Without the paths that only other services use.

@@ -1,7 +1,7 @@
--- The tables of pools, in the database of each service that admits a crowd (ADR 21).
+-- The tables of pools, in the database of each service that admits customers first come, first served (ADR 21).
 
--- A pool of units that people get in the order in which they arrive. Redis decides at the door; what
--- is written here is what holds.
+-- A pool of units that people get in the order in which they arrive. Redis decides the
+-- admissions; these tables are the source of truth.
 create table pool (
     pool_id uuid primary key,
     has_waitlist boolean not null,
@@ -11,7 +11,7 @@ create table pool (
     closes_at timestamptz,
     state text not null default 'OPEN',
     pause_reason text,
-    -- It rises each time that Redis is rebuilt. What Redis admitted in an earlier epoch is refused.
+    -- It rises each time that Redis is rebuilt. What Redis admitted in an earlier epoch is rejected.
     epoch integer not null default 1,
     constraint pool_state check (state in ('OPEN', 'PAUSED', 'CLOSED', 'SETTLED')),
     constraint pool_rate check (rate >= 0)
@@ -55,15 +55,15 @@ create table admission (
     arrived_at timestamptz not null,
     admitted_at timestamptz,
     ended_at timestamptz,
-    -- The reason of a refusal, or the name under which the end of the admission is counted.
+    -- The reason of a rejection, or the name under which the end of the admission is counted.
     code text,
-    -- The pool's epoch when this admission ended; null once Redis knows of the end.
+    -- The pool's epoch when this admission ended; null once the end is applied in Redis.
     untold_epoch integer,
-    -- The units that a person who accepts fewer has asked for; 0 if the person takes all or none.
+    -- The units that a person who accepts fewer has requested; 0 if the person takes all or none.
     up_to integer not null default 0,
-    -- The units that the admission has given back while it kept the others.
+    -- The units that the admission has released while it kept the others.
     given_back integer not null default 0,
-    -- The part of given_back that Redis knows.
+    -- The part of given_back that is applied in Redis.
     told_back integer not null default 0,
     constraint admission_pkey primary key (pool_id, ticket),
     constraint admission_reference unique (reference, item),
@@ -78,7 +78,7 @@ create unique index admission_live on admission (pool_id, person, item) where st
 create index admission_untold on admission (pool_id, ticket) where untold_epoch is not null;
 create index admission_waitlisted on admission (pool_id, ticket) where state = 'WAITLISTED';
 
--- What was counted at the door in one second.
+-- The request counters of one second.
 create table pool_second (
     pool_id uuid not null references pool,
     at timestamptz not null,
@@ -87,7 +87,7 @@ create table pool_second (
     constraint pool_second_pkey primary key (pool_id, at, code)
 );
 
--- People who still have to be taken off the waitlists of all pools.
+-- Deleted accounts that still have to be removed from the waitlists of all pools.
 create table departure (
     person uuid        primary key,
     due_at timestamptz not null
@@ -117,7 +117,7 @@ create table lot (
     draw_at   timestamptz not null,
     -- The lower hash is drawn first. It follows from the lottery's secret.
     hash      text        not null collate "C",
-    -- The positions of the items that it asks for.
+    -- The positions of the items that it requests.
     items     integer[]   not null,
     -- The row of admission that the lot may become has this reference.
     reference uuid        not null,

@@ -1,8 +1,8 @@
 -- The tables that the database of every service has.
 
--- Messages that did not come from Kafka, written with the change that causes them. A row is leased
+-- The transactional outbox: messages are written with the change that causes them. A row is leased
 -- to the process that wrote it, which sends it right after its commit and deletes it; what is still
--- here when the lease is over was left by a crash or an outage, and anybody may send it.
+-- here when the lease is over was left by a crash or an outage, and any instance may send it.
 -- leased_until has no index, because every sweep reads the whole table to measure the backlog.
 create table outbox (
     id           bigint generated always as identity primary key,
@@ -18,7 +18,7 @@ create table outbox (
     last_error   text
 );
 
--- The answer a creating request got, kept with the thing it created.
+-- The response to a create request, stored in the transaction that creates the resource.
 create table idempotency_key (
     person      text        not null,
     key         text        not null,
@@ -32,8 +32,8 @@ create table idempotency_key (
 
 create index idempotency_key_created_at on idempotency_key (created_at);
 
--- What this service's consumers could not handle, filled from their dead-letter topics. A record is
--- named by its place and its time: places are given anew when a broker has lost its data.
+-- The records that consumers could not handle, copied from their dead-letter topics. A record is
+-- identified by its offset and its timestamp, because offsets are reused after a broker loses data.
 create table dead_letter (
     id               uuid        not null,
     topic            text        not null,
@@ -59,7 +59,7 @@ create table dead_letter (
 create index dead_letter_newest on dead_letter (given_up_at, id);
 create index dead_letter_waiting on dead_letter (topic, consumer) where status = 'WAITING';
 
--- What operators did about them; a redrive that failed again has an error. 
+-- The operator actions on dead letters; a redrive that failed again has an error. 
 create table dead_letter_action (
     id             bigint generated always as identity,
     dead_letter_id uuid        not null,
@@ -113,7 +113,7 @@ create table version_guard (
 
 -- The next three tables let a service notice that its database has lost committed transactions (ADR 68).
 
--- Tells this database and its replicas from any other one.
+-- Distinguishes this database and its replicas from any other one.
 create table database_identity (
     id         uuid        not null default gen_random_uuid(),
     created_at timestamptz not null default now(),
@@ -155,7 +155,7 @@ language sql as $$
         noticed_at = excluded.noticed_at
 $$;
 
--- The records of each partition that a consumer has handled and answered (ADR 70). Unlike the offsets
+-- The records of each partition that a consumer has handled and replied to (ADR 70). Unlike the offsets
 -- in Kafka, these rows go back in time together with the effects of the records.
 create table handled_offsets (
     consumer         text           not null,

@@ -22,8 +22,7 @@ import com.winemall.settings.Messages;
 import java.time.Duration;
 import java.util.Set;
 
-/// The rules of the consistency audit. Each says what its violations are about, whether they put an
-/// order on hold, its grace period in seconds, and its repairs (ADR 69).
+/// The rules of the consistency audit. Each declares the subject of its violations, whether they put an order on hold, its grace period in seconds, and its repairs (ADR 69).
 ///
 /// The name of a constant is the rule's ID in findings, metrics and the HTTP API. Its description
 /// is in `messages/audit-rules.properties`, and is for display only.
@@ -153,7 +152,7 @@ public enum AuditRule {
         return subjectKind;
     }
 
-    /// Whether an open finding keeps its order from being shipped and refunded.
+    /// Whether an open finding blocks the shipment and refund of its order.
     public boolean holdsOrder() {
         return consequence == HOLD;
     }

@@ -14,6 +14,6 @@ public enum RepairKind {
     /// Rebuilds the Redis counts of a release or campaign from PostgreSQL.
     REBUILD_POOL,
 
-    /// Asks product-service for the units of a sale again.
+    /// Requests the units of a sale from product-service again.
     REPEAT_ALLOTMENT
 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The creditor reference (ISO 11649) that a customer gives with a transfer: `RF`, two check digits
-/// and the order's number, as in `RF17 7F50 D1A6`. Banks that know the standard refuse a mistyped
+/// and the order's number, as in `RF17 7F50 D1A6`. Banks that know the standard reject a mistyped
 /// one. Like their numbers, the references of two orders can be the same, though rarely.
 ///
 /// @param orderNumber the order number, in lower case and without its space, as [OrderId#numbersIn]

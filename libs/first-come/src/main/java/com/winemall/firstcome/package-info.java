@@ -2,7 +2,7 @@
 /// waitlists late arrivals.
 ///
 /// Each Lua script is one atomic decision, so Redis decides in a strict order. An admission is
-/// confirmed to the customer after PostgreSQL has stored it, and PostgreSQL may still refuse it.
+/// confirmed to the customer after PostgreSQL has stored it, and PostgreSQL may still reject it.
 /// Between the two, decisions are entries of a Redis stream; if an instance dies, another one
 /// stores its entries.
 ///

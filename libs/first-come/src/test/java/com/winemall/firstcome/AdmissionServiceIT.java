@@ -404,7 +404,7 @@ class AdmissionServiceIT {
             for (int i = 0; i < clicks.size(); i++) {
                 if (winners.contains(clicks.get(i))) {
                     assertThat(attempts.get(i).getNow(null) instanceof AdmissionAttempt.Decided)
-                            .as("a winner is answered before the commit")
+                            .as("a winner gets a result before the commit")
                             .isFalse();
                 } else {
                     assertThat(attempts.get(i))
@@ -723,7 +723,7 @@ class AdmissionServiceIT {
         enter(pool, people(4));
         assertThat(transaction.<Boolean>execute(_ -> pools.shrink(pool, 37))).isFalse();
 
-        // Redis does not learn of this before the crowd arrives.
+        // Redis does not learn of this before the customers arrive.
         jdbc.sql("update pool_item set quantity = 10 where pool_id = ?").param(pool).update();
         var answers = TestPools.crowd(people(40), person -> decide(service, pool, arrival(person)));
 
@@ -790,7 +790,7 @@ class AdmissionServiceIT {
         allowDraws();
 
         assertThat(decide(service, pool, arrival(UUID.randomUUID())))
-                .as("after the opening, but before the others ask again")
+                .as("after the opening, but before the others retry")
                 .isEqualTo(waitlistedAt(early.size() - 5 + 1, false));
         var inOrder =
                 early.stream()
@@ -1033,7 +1033,7 @@ class AdmissionServiceIT {
                 .isInstanceOf(AdmissionResult.Admitted.class);
     }
 
-    /// Positions only fall as time passes, so those who came later are asked first.
+    /// Positions only fall as time passes, so those who came later are queried first.
     @Test
     @Tag("nightly")
     void the_entry_queue_keeps_the_order_of_arrival() {

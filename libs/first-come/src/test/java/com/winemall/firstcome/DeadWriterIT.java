@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Another instance crashes during a rush. This one has to store its entries.
+/// Another instance crashes during a traffic spike. This one has to store its entries.
 @ServiceTest
 @Tag("nightly")
 class DeadWriterIT {
@@ -124,7 +124,7 @@ class DeadWriterIT {
                         "--winemall.tokens.keys=" + setting("winemall.tokens.keys"),
                         "--dying.pool=" + pool,
                         "--dying.when=" + when,
-                        "--dying.told=" + told);
+                        "--dying.confirmed=" + told);
         try {
             return new ProcessBuilder(command)
                     .redirectErrorStream(true)

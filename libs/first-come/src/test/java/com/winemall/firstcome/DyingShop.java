@@ -28,7 +28,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The test's shop in another process. It writes confirmed admissions to a file and halts during a
-/// rush.
+/// traffic spike.
 @EnableAutoConfiguration
 class DyingShop {
 
@@ -52,7 +52,7 @@ class DyingShop {
         var context = SpringApplication.run(DyingShop.class, arguments);
         var environment = context.getEnvironment();
         var pool = UUID.fromString(environment.getRequiredProperty("dying.pool"));
-        var told = Path.of(environment.getRequiredProperty("dying.told"));
+        var told = Path.of(environment.getRequiredProperty("dying.confirmed"));
         var when = when(environment);
         var service = context.getBean(AdmissionService.class);
         write(told, "");
@@ -67,7 +67,7 @@ class DyingShop {
                     }
                     return answer;
                 };
-        // A slow first request, alone: in a crowd, its entries would be taken over.
+        // A slow first request, alone: under load, its entries would be taken over.
         TestPools.crowd(TestPools.people(1), entering);
         TestPools.crowd(TestPools.people(CROWD), entering);
     }

@@ -233,7 +233,7 @@ class LotteryIT {
 
         await().atMost(TIMEOUT).until(() -> owner.unserved.contains(people.getLast()));
         assertThat(winners()).isEqualTo(people.subList(0, 2));
-        // An attempt can ask for a retry, and then stores no lot.
+        // An attempt can require a retry, and then stores no lot.
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> {
                     attempt(people.getLast(), TestClock.now());

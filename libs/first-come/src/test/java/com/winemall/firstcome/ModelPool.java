@@ -103,7 +103,7 @@ final class ModelPool {
             return lines.stream().anyMatch(it -> it.waits(person)) ? waiting() : "SOLD_OUT";
         }
 
-        /// A person who accepts fewer may have asked for items of which the pool kept no record.
+        /// A person who accepts fewer may have requested items of which the pool kept no record.
         private boolean differs(Function<ModelItem, @Nullable Asked> before) {
             return any(it ->
                     before.apply(it) == null

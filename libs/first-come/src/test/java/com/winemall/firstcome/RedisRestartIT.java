@@ -32,7 +32,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/// Redis is killed during a rush and restarted from its append-only file, which may lack the last
+/// Redis is killed during a traffic spike and restarted from its append-only file, which may lack the last
 /// second.
 @ServiceTest
 @DirtiesContext
@@ -95,7 +95,7 @@ class RedisRestartIT {
             }
         }
         // The kill takes the admissions that were not confirmed yet. If the waitlist has begun by
-        // then, their units go to people whose answer was that they wait.
+        // then, their units go to people who were waitlisted.
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(

@@ -193,7 +193,7 @@ class ScriptsAgainstModelIT {
                     .containsExactlyElementsOf(batch.stream().map(this::enterModel).toList());
         }
 
-        /// A bulk refusal must be what the model would have told each of these people alone,
+        /// A bulk rejection must be what the model would have returned to each of these people alone,
         /// whatever other gateways have sent and whichever units have come back since the gateway's
         /// last batch.
         private void refuseBacklog() {

@@ -17,7 +17,7 @@ final class ClientOnlyFilter implements AutoConfigurationImportFilter {
         var matches = new boolean[classes.length];
         for (int i = 0; i < classes.length; i++) {
             var name = classes[i];
-            // Spring Boot also asks about the classes that an auto-configuration imports.
+            // Spring Boot also passes the classes that an auto-configuration imports.
             matches[i] =
                     name == null
                             || !name.endsWith("AutoConfiguration")

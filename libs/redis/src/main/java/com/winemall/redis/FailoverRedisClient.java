@@ -93,7 +93,7 @@ public class FailoverRedisClient implements SmartLifecycle {
         } catch (RedisException | CancellationException e) {
             if (e instanceof RedisCommandExecutionException
                     && !SERVER_STATE.matcher(String.valueOf(e.getMessage())).find()) {
-                throw new RedisSystemException("Redis refused the command", e);
+                throw new RedisSystemException("Redis rejected the command", e);
             }
             throw new RedisConnectionFailureException("Redis is unavailable", e);
         }
@@ -162,7 +162,7 @@ public class FailoverRedisClient implements SmartLifecycle {
         }
     }
 
-    /// A working or slow connection is given up only for another working one, because the sentinels
+    /// A working or slow connection is replaced only by another working one, because the sentinels
     /// may be down while the primary is not. A failed connection is replaced even by one that fails
     /// its probe, because the other shards of a cluster may still respond.
     private void reconnect(boolean oldOneIsUsable) {

@@ -50,7 +50,7 @@ record RedisConnection(
                 new AtomicLong(System.nanoTime()));
     }
 
-    /// Rediscovers the primaries: it resolves the address, asks the sentinels, or reads the
+    /// Rediscovers the primaries: it resolves the address, queries the sentinels, or reads the
     /// topology of the cluster.
     static RedisConnection open(AbstractRedisClient client, Duration commandTimeout) {
         if (client instanceof RedisClusterClient cluster) {
@@ -79,7 +79,7 @@ record RedisConnection(
                 .orElseThrow();
     }
 
-    /// Sends each primary a no-op write. A replica would reply to `PING`, but it refuses this.
+    /// Sends each primary a no-op write. A replica would reply to `PING`, but it rejects this.
     ///
     /// @return empty if all of them have accepted it
     Optional<RuntimeException> probe() {

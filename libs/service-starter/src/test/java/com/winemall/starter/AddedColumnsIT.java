@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/// Messages, stored answers and dead letters while a newer version's migration adds columns.
+/// Messages, stored responses and dead letters while a newer version's migration adds columns.
 @ServiceTest
 @Tag("nightly")
 class AddedColumnsIT {

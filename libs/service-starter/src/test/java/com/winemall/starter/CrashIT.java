@@ -50,7 +50,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Halts the service's process between commit, sending and offset commit, and restarts it. No
-/// message may be lost, and no effect repeated.
+/// message may be lost, and no effect duplicated.
 @NeedsBackends
 class CrashIT {
 
@@ -213,7 +213,7 @@ class CrashIT {
         assertAllIsAsIfNothingHappened(promised);
     }
 
-    /// Each command has one effect and always the same answer, and the outbox is empty.
+    /// Each command has one effect and always the same reply, and the outbox is empty.
     private void assertAllIsAsIfNothingHappened(List<RedeemCoupon> promised) {
         await().atMost(TIMEOUT).until(() -> outboxRows() == 0);
         var keys = promised.stream().map(Message::key).toList();

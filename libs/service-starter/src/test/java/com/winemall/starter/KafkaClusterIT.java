@@ -135,7 +135,7 @@ class KafkaClusterIT {
                                             .dataLossesOf(List.of("early-service")))
                             .containsKey("early-service"));
             assertThat(records(COMMANDS + ".notes.dlt", 0, 1)).isZero();
-            // The Kafka client remembers its refused logins for up to a minute.
+            // The Kafka client remembers its rejected logins for up to a minute.
             soon().atMost(TIMEOUT.multipliedBy(2)).until(() -> liveness(service) == 200);
         }
     }

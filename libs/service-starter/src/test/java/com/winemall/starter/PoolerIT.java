@@ -92,7 +92,7 @@ class PoolerIT {
         }
     }
 
-    /// This is the reason for the refusal, without any code of ours. It was seen with pgjdbc
+    /// This is the reason for the rejection, without any code of ours. It was seen with pgjdbc
     /// 42.7.14 and PgBouncer 1.18.0. In pgjdbc, `PgConnection.executeTransactionCommand` prepares
     /// COMMIT and ROLLBACK under a name unless `prepareThreshold` is 0, and
     /// `QueryExecutorImpl.sendParse` counts these names from `S_1` on each connection. PgBouncer

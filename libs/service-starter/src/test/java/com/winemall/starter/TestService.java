@@ -59,7 +59,7 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// A minimal service that stores each order once and answers.
+/// A minimal service that stores each order once and replies.
 @SpringBootApplication
 @Import(RunningClock.class)
 @EnableConfigurationProperties(TestService.TopicNames.class)
@@ -266,7 +266,7 @@ class TestService {
                     .formatted(caller.has(Role.CELLAR), caller.has(Role.SUPPORT), caller.isStaff());
         }
 
-        /// A replica refuses a write in the same way as this transaction.
+        /// A replica rejects a write in the same way as this transaction.
         @PermitAll
         @GetMapping("/open/replica")
         void writeToReplica() {
@@ -276,7 +276,7 @@ class TestService {
             });
         }
 
-        /// The answer is larger than the buffers of a connection.
+        /// The response is larger than the buffers of a connection.
         @PermitAll
         @GetMapping("/open/long-answer")
         List<String> longAnswer() {

@@ -112,7 +112,7 @@ public final class Languages {
                 .max(Comparator.comparingInt(it -> it.code().length()));
     }
 
-    /// A header that cannot be read states no preference, and is no reason to refuse a request.
+    /// A header that cannot be read states no preference, and is no reason to reject a request.
     private static List<Locale.LanguageRange> ranges(@Nullable String header) {
         if (header == null || header.length() > HEADER_LENGTH_MAX) {
             return List.of();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The colours derived from the merchant's accent colour, for the light and the dark theme.
 ///
-/// No colour is refused. One that would be hard to read is darkened for the light theme, or
+/// No colour is rejected. One that would be hard to read is darkened for the light theme, or
 /// lightened for the dark theme, just until it has the contrast that WCAG 2.2 demands of text
 /// (level AA).
 ///
@@ -20,7 +20,7 @@ public record Palette(Shades light, Shades dark, Colour panel) {
 
     static final double CONTRAST_MIN = 4.5;
 
-    /// The colours of the pages' `tokens.css`.
+    /// The colours of the frontend's `tokens.css`.
     static final Palette STANDARD =
             new Palette(
                     new Shades(

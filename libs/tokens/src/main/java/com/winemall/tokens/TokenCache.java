@@ -85,8 +85,7 @@ final class TokenCache {
         return tokens.estimatedSize();
     }
 
-    /// Caffeine's `maximumSize` prefers the entries that were used more often. It would keep the
-    /// tokens of a crowd that has left, and refuse those of the crowd that is waiting.
+    /// Caffeine's `maximumSize` prefers the entries that were used more often. It would keep the tokens of visitors who have left, and evict those of the visitors who are waiting.
     private void dropOldest() {
         int count = Math.toIntExact(Math.ceilDiv(capacity, DROPPED_ONE_IN));
         tokens.invalidateAll(tokens.policy().expireVariably().orElseThrow().oldest(count).keySet());

@@ -93,7 +93,7 @@ class LoginIT {
                         "user logged in" + who,
                         "wrong password" + who,
                         "call=POST /api/auth/login code=BAD_CREDENTIALS",
-                        "request refused" + who + " call=GET /api/staff/** code=FORBIDDEN",
+                        "request rejected" + who + " call=GET /api/staff/** code=FORBIDDEN",
                         "login ended" + who)
                 .doesNotContain(
                         user.email(),

@@ -34,7 +34,7 @@ public interface OrderRepairApi {
     ///   in minor units
     record OrderAndMoney(@Nullable KnownOrder order, long atProvider) {}
 
-    /// @param refunded the units that the stock has taken back, and the order still has
+    /// @param refunded the units that were returned to the stock, although the order still has them
     record KeepOrder(@NotNull List<OrderLine> refunded, boolean restocked) {}
 
     /// @param customerId the customer ID; absent if the order is lost, and no service knows its

@@ -15,7 +15,7 @@ import java.util.UUID;
 /// @param sales the sales from whose allotments the order draws, by the ID of the wine; empty for
 ///   the catalogue
 /// @param lines the order lines
-/// @param displaced the orders that give up their units of the wines that this order lacks. The
+/// @param displaced the orders that release their units of the wines that this order lacks. The
 ///   caller cancels them afterwards
 public record RestoreStock(
         OrderId orderId,
@@ -29,7 +29,7 @@ public record RestoreStock(
     /// @param sold the units that have left the stock for the order now
     /// @param takenBack the units that the stock still counted as the order's
     /// @param missing the units that are not free
-    /// @param givenUp the units that the stock has taken back already, although the order has them
+    /// @param givenUp the units that were already returned to the stock, although the order has them
     /// @param restocked whether those are for sale again
     public record Outcome(
             List<OrderLine> sold,

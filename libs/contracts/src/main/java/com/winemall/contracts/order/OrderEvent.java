@@ -85,7 +85,7 @@ public sealed interface OrderEvent extends Message {
             implements OrderEvent {}
 
     /// The customer will pay at pick-up or by transfer, and the stock is held until the deadline.
-    /// It is sent again if the customer changes the payment method.
+    /// Resent if the customer changes the payment method.
     ///
     /// @param amount the outstanding balance, in minor units
     /// @param code the pick-up code shown by the customer at the counter; it and the store are
@@ -384,7 +384,7 @@ public sealed interface OrderEvent extends Message {
 
     /// A withdrawal has ended without a refund.
     ///
-    /// @param refused true if staff have refused it, and false if the customer keeps the wine
+    /// @param refused true if staff have rejected it, and false if the customer keeps the wine
     /// @param message the reason that staff wrote for the customer
     record WithdrawalEnded(
             OrderId orderId,

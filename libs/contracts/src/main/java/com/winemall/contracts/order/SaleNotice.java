@@ -139,7 +139,7 @@ public sealed interface SaleNotice extends Message {
     ///
     /// @param ticket the value of `at` in microseconds since the Unix epoch, so that each change
     ///   has a number of its own
-    /// @param items the wines that the entry asks for
+    /// @param items the wines that the entry requests
     /// @param receipt a compact JWS with which the customer can prove the entry
     record BallotEntered(
             SaleId saleId,

@@ -21,7 +21,7 @@ public sealed interface AllotmentReply extends OrderReply {
             implements AllotmentReply {}
 
     /// The units are reserved for the sale. Also sent without a command, when the point of sale
-    /// gives units back.
+    /// returns units.
     ///
     /// @param quantity the allotted units, including those that `ReduceAllotment` has removed
     /// @param price the unit price in minor units
@@ -39,7 +39,7 @@ public sealed interface AllotmentReply extends OrderReply {
 
     /// The allotment was reduced.
     ///
-    /// @param quantity all units that it has given back or written off so far
+    /// @param quantity all units that it has returned or written off so far
     record AllotmentReduced(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 

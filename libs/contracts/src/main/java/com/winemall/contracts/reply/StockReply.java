@@ -58,7 +58,7 @@ public sealed interface StockReply extends SagaReply {
     /// The units of the order left the stock.
     record StockCommitted(CommandId commandId, OrderId orderId) implements StockReply {}
 
-    /// The removed units of an adjusted order were taken back.
+    /// The removed units of an adjusted order were released.
     ///
     /// @param orderVersion the order version from the command
     record HoldAdjusted(CommandId commandId, OrderId orderId, long orderVersion)

@@ -94,7 +94,7 @@ public sealed interface LinkRequest extends Message {
     /// A security-sensitive change was made, and all administrators must be notified. The email
     /// links to the console, and needs no token.
     ///
-    /// @param customerId the administrator who has made the change, or whose account has caused it
+    /// @param customerId the administrator who made the change, or whose account has caused it
     /// @param name the name of that administrator
     /// @param subjects the names of the keys, or the address of the user, that the change is about
     /// @param roles the roles granted to the API key or user

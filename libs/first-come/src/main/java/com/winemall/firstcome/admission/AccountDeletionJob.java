@@ -30,7 +30,7 @@ public class AccountDeletionJob extends LeasedJob<UUID> {
         this.service = service;
     }
 
-    /// Removes these people from the waitlists after the current transaction commits. This method
+    /// Removes these users from the waitlists after the current transaction commits. This method
     /// is idempotent.
     public void add(Collection<UUID> people) {
         jdbc.sql(

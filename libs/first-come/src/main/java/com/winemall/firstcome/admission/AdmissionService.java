@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Admits people to pools in first-come, first-served order. Redis decides in one round trip, and a
-/// refusal needs no database. An admission or a lot is returned only after PostgreSQL has stored
+/// rejection needs no database. An admission or a lot is returned only after PostgreSQL has stored
 /// it.
 ///
 /// Every method throws, or fails its futures with, Spring's `DataAccessException` if Redis does not
@@ -123,7 +123,7 @@ public class AdmissionService {
     }
 
     /// Like [#attempt], but returns as soon as Redis has decided. The attempts that depend on no
-    /// commit, such as refusals, are complete by then. The others complete after their commit, or
+    /// commit, such as rejections, are complete by then. The others complete after their commit, or
     /// with its exception.
     public List<CompletableFuture<AdmissionAttempt>> attemptAsync(
             UUID poolId, List<Arrival> arrivals) {
@@ -153,12 +153,12 @@ public class AdmissionService {
                 .toList();
     }
 
-    /// Refuses entries in bulk, with one Redis round trip, if the pool has nothing left, no
-    /// waitlist and no lots. It never refuses a person who has an admission or retries an admitted
+    /// Rejects entries in bulk, with one Redis round trip, if the pool has nothing left, no
+    /// waitlist and no lots. It never rejects a person who has an admission or retries an admitted
     /// request.
     ///
     /// @param backlog the entries for which every wave of the pool has opened
-    /// @return the indexes of the refused entries
+    /// @return the indexes of the rejected entries
     public BitSet refuseIfSoldOut(UUID poolId, List<BacklogEntry> backlog) {
         return scripts.refuse(poolId, backlog);
     }
@@ -199,7 +199,7 @@ public class AdmissionService {
     }
 
     /// Retries the arrivals with new references. An earlier attempt may have become an admission
-    /// that PostgreSQL refused. Its row keeps the reference, so a second row with the same
+    /// that PostgreSQL rejected. Its row keeps the reference, so a second row with the same
     /// reference could never be stored.
     private List<AdmissionAttempt> repeat(UUID poolId, List<Arrival> arrivals) {
         return attempt(poolId, arrivals.stream().map(it -> it.withReference(ids.next())).toList());
@@ -282,7 +282,7 @@ public class AdmissionService {
         };
     }
 
-    /// Takes the person out of the waitlists, the entry queue and the lottery. A person who was
+    /// Removes the person from the waitlists, the entry queue and the lottery. A person who was
     /// admitted in the same moment stays admitted.
     public LeaveResult leave(UUID poolId, UUID person) {
         return leave(poolId, person, null);
@@ -309,7 +309,7 @@ public class AdmissionService {
     private LeaveResult tryToLeave(UUID poolId, UUID person, @Nullable Integer item) {
         var reply = scripts.leave(poolId, person, lotteries.lotOf(poolId, person), item);
         return switch (reply.text(0)) {
-            // The write is refused if the pool was rebuilt meanwhile. The person is then still on
+            // The write is rejected if the pool was rebuilt meanwhile. The person is then still on
             // the waitlist, and has to leave again.
             case "LEFT" ->
                     isFirstStored(reply.entries(1)) ? LeaveResult.LEFT : LeaveResult.NOT_READY;
@@ -323,7 +323,7 @@ public class AdmissionService {
         return entries.isEmpty() || !writer.write(entries).containsKey(entries.getFirst().id());
     }
 
-    /// Counts a request in the statistics that the pool's owner refused before it reached the pool.
+    /// Counts a request in the statistics that the pool's owner rejected before it reached the pool.
     public void count(UUID poolId, String code) {
         scripts.count(poolId, code);
     }
@@ -366,7 +366,7 @@ public class AdmissionService {
                 positions.put(item, change.position());
             }
         }
-        // The admitted lines come first, and are refused together.
+        // The admitted lines come first, and are rejected together.
         var refusal =
                 refusals.get(
                         refusals.containsKey(entry.id())

@@ -121,7 +121,7 @@ public class EntryWriter implements CommitOwner {
     }
 
     /// Stores admissions to a pool that is not open yet, and rolls the transaction back. Neither
-    /// Redis nor Kafka learns of them, because both are told only after a commit.
+    /// Redis nor Kafka learns of them, because both are updated only after a commit.
     void dryRun(PoolTerms terms, List<Admission> invented) {
         transaction.executeWithoutResult(status -> {
             status.setRollbackOnly();
@@ -248,7 +248,7 @@ public class EntryWriter implements CommitOwner {
             if (entry instanceof StreamEntry.OfLot lot) {
                 changedLots.add(lot);
             }
-            // The lines of one admission are refused together.
+            // The lines of one admission are rejected together.
             var refusal =
                     entry.changes().stream()
                             .filter(it -> it.change() == StreamEntry.Change.ADMITTED)
@@ -372,7 +372,7 @@ public class EntryWriter implements CommitOwner {
                             AdmissionState.REFUSED,
                             row -> SOLD_OUT.equals(row.code()) && row.admission().fromWaitlist()),
                     owner::unserved);
-            // Redis still counts the units of refused admissions as held, so their pools are
+            // Redis still counts the units of rejected admissions as held, so their pools are
             // reconciled.
             inState(AdmissionState.REFUSED).stream()
                     .map(Admission::poolId)

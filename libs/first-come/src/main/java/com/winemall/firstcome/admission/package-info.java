@@ -1,4 +1,4 @@
-/// Admits people, stores the decisions, and takes units back. Start reading at [AdmissionService].
+/// Admits people, stores the decisions, and releases units. Start reading at [AdmissionService].
 @NullMarked
 package com.winemall.firstcome.admission;
 

@@ -29,7 +29,7 @@ public interface EntryApi<C> {
 
     /// Validates one entry. Called concurrently for many entries.
     ///
-    /// @throws ProblemException if the entry is refused
+    /// @throws ProblemException if the entry is rejected
     C check(UUID poolId, Caller caller, BatchedEntry entry);
 
     /// Whether the order of arrival matters for this entry. The gateway sends the other entries in
@@ -44,16 +44,16 @@ public interface EntryApi<C> {
     /// @return one decision for each command; it is incomplete while its commit is in progress
     List<CompletableFuture<Decision>> decide(UUID poolId, List<C> commands);
 
-    /// Whether this entry's pool will refuse every new customer once it is sold out. The gateway
+    /// Whether this entry's pool will reject every new customer once it is sold out. The gateway
     /// then lists its backlog in the next batch.
     default boolean refusesInBulk(C command) {
         return false;
     }
 
-    /// Refuses the backlog behind entries that were decided as [Decision.SoldOut], if the pool is
+    /// Rejects the backlog behind entries that were decided as [Decision.SoldOut], if the pool is
     /// still sold out. It is called only where [#refusesInBulk] holds.
     ///
-    /// @return the indexes of the refused entries; the others will come in a later batch
+    /// @return the indexes of the rejected entries; the others will come in a later batch
     default BitSet refuseBacklog(UUID poolId, List<BacklogEntry> backlog) {
         return new BitSet();
     }
@@ -61,7 +61,7 @@ public interface EntryApi<C> {
     /// Decides an entry that did not come through a gateway as a batch of one, and retries it as a
     /// gateway would.
     ///
-    /// @throws ProblemException if the entry is refused, or cannot be decided now
+    /// @throws ProblemException if the entry is rejected, or cannot be decided now
     default ResponseEntity<?> answerAlone(UUID poolId, C command) {
         var waited = Duration.ZERO;
         while (waited.compareTo(PATIENCE) < 0) {
@@ -84,13 +84,13 @@ public interface EntryApi<C> {
     sealed interface Decision {
 
         /// @param response the response supplier, which is called for many entries in parallel,
-        ///   because it may sign a receipt. It throws a `ProblemException` for a refusal.
+        ///   because it may sign a receipt. It throws a `ProblemException` for a rejection.
         record Answer(Supplier<ResponseEntity<?>> response) implements Decision {}
 
         /// The gateway retries the entry after this delay.
         record Again(Duration after, AdmissionAttempt.Wait waitsFor) implements Decision {}
 
-        /// The entry is refused.
+        /// The entry is rejected.
         record Refusal(ProblemException problem) implements Decision {}
 
         /// The entry is valid, but nothing is left. The problem is the same for every customer.

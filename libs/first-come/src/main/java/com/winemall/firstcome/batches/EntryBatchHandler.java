@@ -44,7 +44,7 @@ public class EntryBatchHandler {
 
     private static final Logger log = LoggerFactory.getLogger(EntryBatchHandler.class);
 
-    /// The [rush][RushDetector] lasts this long after the last batch of a traffic spike, which is
+    /// A [traffic spike][RushDetector] lasts this long after its last batch, which is
     /// enough for the winners' sagas to complete.
     private static final Duration WINNERS_SAGAS = Duration.ofSeconds(5);
 
@@ -107,7 +107,7 @@ public class EntryBatchHandler {
 
         private final EntryApi<C> api;
 
-        /// Most entries in a flash sale get the same refusal, which is encoded once.
+        /// Most entries in a flash sale get the same rejection, which is encoded once.
         private final Map<Refusal, Reply> refusals = new ConcurrentHashMap<>();
 
         /// All entries of a commit fail with the same exception, which is logged once.
@@ -160,7 +160,7 @@ public class EntryBatchHandler {
                 slots.forEach(slot -> slot.decision = decisions.next());
             } catch (RuntimeException e) {
                 if (slots.size() > 1 && !EntryWriter.isOutage(e)) {
-                    // Each entry is retried individually, so that only the faulty one fails. A
+                    // Each entry is retried individually, so that only the one that caused the exception fails. A
                     // person who was admitted before the exception now gets that admission.
                     slots.forEach(slot -> decide(poolId, List.of(slot)));
                 } else {
@@ -291,7 +291,7 @@ public class EntryBatchHandler {
                 CommonProblem.INTERNAL_ERROR, "The error was logged; try again later");
     }
 
-    /// One entry on its way through a [Run].
+    /// The state of one entry during a [Run].
     private static final class Slot<C> {
         final String poolId;
         @Nullable C command;
@@ -341,7 +341,7 @@ public class EntryBatchHandler {
     /// @param refusedBacklog the indexes of the backlog entries that get the reply of their
     ///   `sameAs` entry, as [BitSet#toByteArray]; absent if the gateway need not list its next
     ///   backlog
-    /// @param soldOut whether the last entry of the batch was refused as sold out
+    /// @param soldOut whether the last entry of the batch was rejected as sold out
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Replies(
             List<Reply> replies, byte @Nullable [] refusedBacklog, @Nullable Boolean soldOut) {}

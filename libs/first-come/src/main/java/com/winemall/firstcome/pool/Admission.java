@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param reference the ID of what the admission becomes, such as an order
 /// @param request the idempotency key
 /// @param quantity the units that the person waits for or was admitted to, even if some of them
-///   were given back later
-/// @param upTo the units that a person who accepts fewer has asked for; 0 if the person takes all
+///   were released later
+/// @param upTo the units that a person who accepts fewer has requested; 0 if the person takes all
 ///   or none
 /// @param number the position among the pool's admissions, from 1; null while the person waits
 /// @param arrivedAt when the request reached the gateway, but never earlier than the previous
@@ -50,7 +50,7 @@ public record Admission(
         return new ItemKey(poolId, item);
     }
 
-    /// Returns whether the person has asked for these units.
+    /// Returns whether the person has requested these units.
     public boolean answers(int asked, boolean acceptsFewer) {
         return acceptsFewer ? upTo == asked : upTo == 0 && quantity == asked;
     }

@@ -79,6 +79,6 @@ public sealed interface AdmissionResult {
     /// should retry.
     record NotReady() implements AdmissionResult, AdmissionStatus {}
 
-    /// PostgreSQL or the pool's owner refused the admission. The units are free again.
+    /// PostgreSQL or the pool's owner rejected the admission. The units are free again.
     record Refused(String reason) implements AdmissionResult {}
 }

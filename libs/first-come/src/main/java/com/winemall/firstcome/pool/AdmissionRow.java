@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A row of `admission`.
 ///
-/// @param code the reason why the admission was refused, or the name under which the statistics
+/// @param code the reason why the admission was rejected, or the name under which the statistics
 ///   count its end
 /// @param givenBack the units released so far; see `AdmissionSettlementService.reduce`
 public record AdmissionRow(

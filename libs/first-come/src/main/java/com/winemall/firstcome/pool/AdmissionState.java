@@ -8,6 +8,6 @@ public enum AdmissionState {
     LEFT,
     /// The units were released.
     RELEASED,
-    /// Admitted by Redis, refused by PostgreSQL or the pool's owner.
+    /// Admitted by Redis, rejected by PostgreSQL or the pool's owner.
     REFUSED
 }

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// @param reference a new ID for what the admission would become, such as an order. The admission
 ///   may end up with another ID, for example if the arrival is retried.
 /// @param request the idempotency key; a retry gets the stored result
-/// @param lines the requested lines, in item order; at least one asks for units
+/// @param lines the requested lines, in item order; at least one requests units
 /// @param minimum the minimum total size of the units; 0 for none. With a minimum, each item needs
 ///   a line, because the minimum yields to what the person can get.
 /// @param acceptsFewer whether the person takes the units that are free when the turn comes, if
-///   these are fewer than asked for. Otherwise the person gets all lines in full, or nothing.
+///   these are fewer than requested. Otherwise the person gets all lines in full, or nothing.
 /// @param ticket the entry queue ticket, if any
 /// @param at when the request reached the gateway; null for the current time
 /// @param lotteryWindow how long before an opening arrivals take part in its [Lottery]
@@ -65,7 +65,7 @@ public record Arrival(
     }
 
     /// @param item the item's position in the pool
-    /// @param quantity the requested units; 0 if the person does not ask for this item
+    /// @param quantity the requested units; 0 if the person does not request this item
     /// @param size how much one unit counts towards the minimum
     /// @param wave the person's wave; null if the pool opens to all at once. Its times are the same
     ///   in all lines.

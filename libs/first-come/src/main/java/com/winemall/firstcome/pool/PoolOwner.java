@@ -10,9 +10,9 @@ import java.util.UUID;
 public interface PoolOwner {
 
     /// Creates what the admissions stand for, such as orders or coupons. Admissions with the same
-    /// reference come in the same call, and have to be refused together.
+    /// reference come in the same call, and have to be rejected together.
     ///
-    /// @return the refused admissions, with the reason; their units are given back
+    /// @return the rejected admissions, with the reason; their units are released
     Map<Admission, String> admitted(List<Admission> admissions);
 
     /// Called when people have joined the waitlist.
@@ -27,13 +27,12 @@ public interface PoolOwner {
 
     /// Returns whether a person whose confirmed admission the database has lost is admitted again,
     /// if there are still enough units. That is safe only if no other service has worked on what
-    /// the admission stood for. A preview asks this outside any transaction.
+    /// the admission stood for. A preview calls this outside any transaction.
     default boolean admitsAgainAfterLoss() {
         return false;
     }
 
-    /// These people were told that they are admitted, but the database has lost that, and they are
-    /// not admitted again. Their numbers are never given to other people.
+    /// Called for confirmed admissions that the database has lost and that are not restored. Their numbers are never given to other people.
     default void lost(List<Admission> admissions) {
         unserved(admissions);
     }

@@ -1,4 +1,4 @@
 package com.winemall.firstcome.pool;
 
-/// The highest ticket and the highest number that a pool has given out.
+/// The highest ticket and the highest number that a pool has issued.
 public record PoolSequences(long ticket, long number) {}

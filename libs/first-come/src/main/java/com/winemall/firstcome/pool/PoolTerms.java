@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param poolId the ID of the sale or the coupon campaign that gives out the units
 /// @param item the item's 0-based position in the pool
 /// @param perPerson how many units of the item one person may have
-/// @param hasWaitlist whether people may wait for units that are given back
+/// @param hasWaitlist whether people may wait for released units
 /// @param rate the rate limit in arrivals per second, above which arrivals get an entry queue
 ///   ticket; 0 disables the entry queue
 /// @param opensAt the opening time by the Redis clock

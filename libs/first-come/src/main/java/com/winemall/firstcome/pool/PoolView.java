@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The counts of one item of a pool.
 ///
-/// @param held the units that are admitted and neither sold nor given back
-/// @param withdrawn the units that were left when the pool closed, or were given back later
+/// @param held the units that are admitted and neither sold nor released
+/// @param withdrawn the units that were left when the pool closed, or were released later
 /// @param waiting the number of people on the waitlist
 public record PoolView(
         UUID poolId,

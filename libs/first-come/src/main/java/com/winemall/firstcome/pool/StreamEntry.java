@@ -49,7 +49,7 @@ public sealed interface StreamEntry {
         }
     }
 
-    /// A lot was taken, drawn or given up.
+    /// A lot was entered, drawn or withdrawn.
     ///
     /// @param version the sequence number that orders the changes of lots within an epoch
     record OfLot(String id, int epoch, long version, Lot lot) implements StreamEntry {

@@ -2,9 +2,9 @@ package com.winemall.firstcome.pool;
 
 import java.util.UUID;
 
-/// An admission that has ended or given units back in PostgreSQL, and not yet in Redis.
+/// An admission that has ended or released units in PostgreSQL, and not yet in Redis.
 ///
-/// @param givenBack all units that it has given back so far
+/// @param givenBack all units that it has released so far
 /// @param state the admission state: ADMITTED, SOLD, RELEASED or REFUSED
 /// @param code the name under which the statistics count the end; empty if they do not count it
 /// @param epoch the pool's epoch when the admission ended

@@ -37,7 +37,7 @@ public class JdbcAdmissionRepository {
             from admission
             """;
 
-    /// The units of an unsynced row that are back in PostgreSQL and not yet in Redis.
+    /// The units of an unsynced row that are released in PostgreSQL and not yet in Redis.
     private static final String UNTOLD_UNITS =
             "case when state in ('RELEASED', 'REFUSED') then quantity else given_back end - told_back";
 
@@ -148,7 +148,7 @@ public class JdbcAdmissionRepository {
     /// Lowers the units that held or sold admissions keep. A code that Redis has counted is
     /// removed, so that a rebuild does not count it again.
     ///
-    /// @return the units that have come back, by their item
+    /// @return the released units, by item
     public Map<ItemKey, Long> reduce(Map<UUID, Map<UUID, Integer>> kept) {
         record Line(UUID reference, UUID itemId, int units) {}
         List<Line> lines = new ArrayList<>();
@@ -179,7 +179,7 @@ public class JdbcAdmissionRepository {
         return units;
     }
 
-    /// Takes all people out of the waitlists of the settled items.
+    /// Removes all people from the waitlists of the settled items.
     public List<Admission> endWaiting(UUID poolId, Instant now) {
         return jdbc.sql(
                         """

@@ -49,7 +49,7 @@ public class AdmissionRecoveryService {
     }
 
     /// Returns what Redis has as stored and PostgreSQL lacks, in the order of the tickets. It reads
-    /// the people of the pool only if Redis has given more tickets or numbers than there are rows.
+    /// the people of the pool only if Redis has issued more tickets or numbers than there are rows.
     List<Admission> find(PoolRow pool) {
         var given = scripts.given(pool.poolId());
         var rows = admissions.counts(pool.poolId());

@@ -180,8 +180,7 @@ public class PoolReconciler {
         if (locked == null || !(isForced || isLost(scripts.read(poolId), locked))) {
             return Optional.empty();
         }
-        // A lost admission that has ended since cannot be recovered. Its ticket and its number must
-        // not be given out again, so the rebuilt pool continues after those that Redis has given.
+        // A lost admission that has ended since cannot be recovered. Its ticket and its number must not be issued again, so the rebuilt pool continues after those that Redis has issued.
         boolean skipsGiven = lostAdmissions.recover(locked) || isForced;
         var given = skipsGiven ? scripts.given(poolId) : new PoolSequences(0, 0);
         // After a data loss, the database lacks lots that it has confirmed.

@@ -90,7 +90,7 @@ public class PoolService {
     }
 
     /// Removes units that no stored admission has. Call it in a transaction. If Redis has just
-    /// admitted a person to these units, that admission is refused before it is confirmed.
+    /// admitted a person to these units, that admission is rejected before it is confirmed.
     ///
     /// @return false if the item is closed or has too few free units; nothing has changed then
     public boolean shrink(UUID itemId, long units) {

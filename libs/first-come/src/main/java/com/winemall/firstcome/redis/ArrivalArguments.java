@@ -59,7 +59,7 @@ final class ArrivalArguments {
         return units + ",\"per_person\":" + wave.perPerson() + ",\"kept\":\"" + kept + "\"}";
     }
 
-    /// The part of an arrival that most people in a crowd have in common.
+    /// The part of an arrival that most arrivals of a batch have in common.
     private record Terms(
             int minimum,
             boolean acceptsFewer,

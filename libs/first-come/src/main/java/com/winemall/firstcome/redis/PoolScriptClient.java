@@ -128,9 +128,9 @@ public class PoolScriptClient {
         return all.stream().gather(Gatherers.<T>windowFixed(CHUNK)).toList();
     }
 
-    /// Refuses and counts the entries whose people have no admission, if the pool is sold out.
+    /// Rejects and counts the entries whose people have no admission, if the pool is sold out.
     ///
-    /// @return the indexes of the refused entries
+    /// @return the indexes of the rejected entries
     public BitSet refuse(UUID poolId, List<BacklogEntry> backlog) {
         var lines = new StringBuilder();
         backlog.forEach(
@@ -175,7 +175,7 @@ public class PoolScriptClient {
 
     /// Acknowledges in Redis the entries that PostgreSQL has stored.
     ///
-    /// @param refused the entries that PostgreSQL refused. Redis treats a refused admission as not
+    /// @param refused the entries that PostgreSQL rejected. Redis treats a rejected admission as not
     ///   stored until it has ended there, too, so it is never confirmed to a retried request.
     public void stored(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> refused) {
         // An entry that was claimed from another instance can be in one commit twice.
@@ -203,7 +203,7 @@ public class PoolScriptClient {
         run(Script.STORED, poolId, arguments.toArray());
     }
 
-    /// Tells Redis that an admission has ended or given units back in PostgreSQL.
+    /// Applies in Redis that an admission has ended or released units in PostgreSQL.
     public ScriptReply end(UnsyncedEnd end) {
         return run(
                 Script.END,
@@ -291,7 +291,7 @@ public class PoolScriptClient {
         return pools;
     }
 
-    /// Returns the highest ticket and number that Redis has given; 0 if it does not have the pool.
+    /// Returns the highest ticket and number that Redis has issued; 0 if it does not have the pool.
     public PoolSequences given(UUID poolId) {
         var key = PoolKeys.of(poolId.toString(), "pool");
         var values = redis.call(it -> it.hmget(key, "tickets", "numbers"));

@@ -35,7 +35,7 @@ record FailoverAdapter(Instances instances, Function<URI, HttpExchangeAdapter> a
         var body = exchangeForEntity(request, type).getBody();
         if (body == null) {
             throw new RestClientException(
-                    "the answer to " + request.getUriTemplate() + " is empty");
+                    "the response to " + request.getUriTemplate() + " is empty");
         }
         return body;
     }

@@ -44,7 +44,7 @@ final class PollingJobScheduler implements SchedulingConfigurer {
     /// The service is idle when this many checks in a row have had the same result.
     static final int CHECKS_UNTIL_IDLE = 150;
 
-    /// The check locks many tables, and so could deadlock with a migration. It gives up before
+    /// The check locks many tables, and so could deadlock with a migration. It times out before
     /// PostgreSQL looks for deadlocks, which might abort the migration instead.
     private static final String LOCK_TIMEOUT = "select set_config('lock_timeout', '200ms', true);";
 
@@ -103,7 +103,7 @@ final class PollingJobScheduler implements SchedulingConfigurer {
         }
     }
 
-    /// All jobs count as due if the statement fails, so that one faulty condition stops no job.
+    /// All jobs count as due if the statement fails, so that one invalid condition stops no job.
     private List<Boolean> readConditions(Instant now) {
         try {
             var conditions =

@@ -27,7 +27,7 @@ final class AuthenticationFailureDetector {
         this.clock = clock;
     }
 
-    /// The time counts from the first of the consecutive calls that have found refusals.
+    /// The time counts from the first of the consecutive calls that have found failures.
     synchronized boolean haveLastedTooLong() {
         if (!isAnyRecent()) {
             since = null;

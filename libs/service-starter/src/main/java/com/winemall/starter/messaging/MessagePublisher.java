@@ -88,7 +88,7 @@ public final class MessagePublisher {
         return failures;
     }
 
-    /// An idempotent producer asks for its ID only once. If authentication fails at that moment, it
+    /// An idempotent producer requests its ID only once. If authentication fails at that moment, it
     /// never recovers, and may report nothing but timeouts. So a producer is kept only once a
     /// record is acknowledged.
     private void keepOrReplaceProducer(int usedGeneration, List<Optional<Throwable>> failures) {

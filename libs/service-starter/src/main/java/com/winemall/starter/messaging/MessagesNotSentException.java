@@ -13,7 +13,7 @@ public class MessagesNotSentException extends RuntimeException implements Outage
     private static final long serialVersionUID = 1;
 
     public MessagesNotSentException(int count, Throwable cause) {
-        super("Kafka did not confirm all of " + count + " messages", cause);
+        super("Kafka did not acknowledge all of " + count + " messages", cause);
     }
 
     /// Returns false if the broker rejected a message permanently.

@@ -141,7 +141,7 @@ public final class PollConsumerRegistry implements SmartLifecycle {
 
     Health health() {
         return refusedLogins.haveLastedTooLong()
-                ? Health.down().withDetail("login", "refused").build()
+                ? Health.down().withDetail("authentication", "failed").build()
                 : health(containers);
     }
 

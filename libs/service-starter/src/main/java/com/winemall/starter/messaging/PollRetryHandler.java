@@ -18,7 +18,7 @@ final class PollRetryHandler extends DefaultErrorHandler {
         super(Outage.backOff());
     }
 
-    /// Spring polls the paused consumer between the attempts. If Kafka refuses it then, the
+    /// Spring polls the paused consumer between the attempts. If Kafka rejects it then, the
     /// attempts end, and the consumer would later skip the unhandled records.
     @Override
     public void handleBatch(

@@ -126,7 +126,7 @@ final class ReplayFilter implements RecordListener {
 
         void add(String consumer, TopicPartition partition, HandledRange range);
 
-        /// Forgets this offset and all later ones.
+        /// Deletes this offset and all later ones.
         void forgetFrom(String consumer, TopicPartition partition, long offset);
     }
 }

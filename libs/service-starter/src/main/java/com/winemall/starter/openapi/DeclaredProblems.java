@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.web.method.HandlerMethod;
 
-/// Says which problems an operation can answer with, each as a status and a code.
+/// Lists the problems that an operation can return, each as a status and a code.
 final class DeclaredProblems {
 
-    /// The gateway, the filters and Spring MVC can answer any request with these.
+    /// The gateway, the filters and Spring MVC can respond to any request with these.
     static final List<String> COMMON =
             List.of(
                     "400 INVALID_REQUEST",

@@ -39,7 +39,7 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// Tells springdoc the conventions of our APIs, which it cannot read from a controller.
+/// Configures springdoc with the conventions of our APIs, which it cannot read from a controller.
 @AutoConfiguration
 public class OpenApiAutoConfiguration {
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 
 /// Marks each optional list of a request body with `x-nullable`. Without the mark, a Java client of
-/// openapi-generator sends a list that its program never set as `[]`, which empties the stored list
-/// or is refused. The type `null` would have the same effect, but a `PATCH` refuses that value.
+/// openapi-generator sends a list that the caller never set as `[]`, which empties the stored list
+/// or is rejected. The type `null` would have the same effect, but a `PATCH` rejects that value.
 ///
 /// Response lists stay unmarked, so that such a client reads an absent one as empty.
 final class OptionalListCustomizer implements OpenApiCustomizer {

@@ -13,7 +13,7 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Logs each problem of the API that its operation does not declare, and leaves the answer to the
+/// Logs each problem of the API that its operation does not declare, and leaves the response to the
 /// next resolver. It logs at the level `DEBUG`, which the integration tests turn on; they fail on
 /// each such line.
 final class UndeclaredProblemLog implements HandlerExceptionResolver, Ordered {

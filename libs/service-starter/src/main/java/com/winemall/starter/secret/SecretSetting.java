@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /// A secret that is required at startup. The local mall's value is published in this repository, so
-/// it is refused everywhere else.
+/// it is rejected everywhere else.
 ///
 /// @param property the property name
 /// @param localValue the local mall's value

@@ -4,7 +4,7 @@ import com.winemall.starter.database.lock.QueryLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Caches an expensive value, such as a count of many rows that every open console asks for. The
+/// Caches an expensive value, such as a count of many rows that every open console requests. The
 /// value is reused for twenty times as long as it took to compute, so computing it never takes more
 /// than a twentieth of a CPU core.
 ///

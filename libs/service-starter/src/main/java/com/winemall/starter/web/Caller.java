@@ -26,7 +26,7 @@ import org.springframework.security.oauth2.server.resource.authentication.JwtAut
 /// @param name the name recorded with an operator's actions
 /// @param adult whether a provider has verified the caller's age
 /// @param period the period in which a sale or campaign must open for this account to take part
-/// @param confirmedAt when the email address was first confirmed; null if the token does not say
+/// @param confirmedAt when the email address was first confirmed; null if the token lacks the claim
 /// @param mailbox an opaque value that is the same for email addresses that probably reach the same
 ///   mailbox; null if the token does not have it
 /// @param groups the merchant's groups that the caller was in when the token was issued

@@ -44,10 +44,10 @@ public final class SecurityLog {
                 .addKeyValue("clientIp", request.getRemoteAddr())
                 .addKeyValue("call", request.getMethod() + " " + routeOf(request))
                 .addKeyValue("code", problem.code())
-                .log("request refused");
+                .log("request rejected");
     }
 
-    /// The path itself may contain an email address or a coupon's code. Roles are checked before
+    /// The path itself may contain an email address or a promo code. Roles are checked before
     /// the route is known, and then only the beginning of the path is returned.
     private static String routeOf(HttpServletRequest request) {
         var route = request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);

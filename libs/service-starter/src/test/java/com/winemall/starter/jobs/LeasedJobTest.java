@@ -110,7 +110,7 @@ class LeasedJobTest {
         return transaction.execute(_ -> calls.handleDue(calls.batchMax()));
     }
 
-    /// Calls that are answered when the test says so.
+    /// Calls that complete when the test releases them.
     private final class Calls extends LeasedJob<Integer> {
 
         private final Map<Integer, Instant> dueAt = new HashMap<>();

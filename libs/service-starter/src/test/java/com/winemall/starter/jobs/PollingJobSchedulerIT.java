@@ -193,7 +193,7 @@ class PollingJobSchedulerIT {
         }
     }
 
-    /// Handles as many rows as it is told, and fails at a negative number.
+    /// Handles as many rows as it is given, and fails at a negative number.
     private static final class Batches implements PollingJob {
 
         private final String condition;

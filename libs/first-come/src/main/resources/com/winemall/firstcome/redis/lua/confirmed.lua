@@ -10,7 +10,7 @@ for i = 1, #page[2], 2 do
   if of_people then
     is_confirmed = string.match(admission.state, '%u') and admission.quantity ~= '0'
   else
-    -- PEOPLE has only a person's last admission. An answer adds those that have ended before it.
+    -- PEOPLE has only a person's last admission. A stored result adds those that have ended before it.
     is_confirmed = redis.call('HEXISTS', ENDED, admission.ticket) == 1
   end
   if is_confirmed then

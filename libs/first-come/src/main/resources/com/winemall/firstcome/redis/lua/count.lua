@@ -1,4 +1,4 @@
--- Counts a request that the pool's owner refused.
+-- Counts a request that the pool's owner rejected.
 if redis.call('EXISTS', POOL) == 1 then
   count('requests')
   count(ARGV[1])

@@ -1,4 +1,4 @@
--- An admission has changed in PostgreSQL: its units were sold or released, or it has given some of them back.
+-- An admission has changed in PostgreSQL: its units were sold or released, or some of them were released.
 -- Each change is applied once; a sale can be released later. A rebuilt pool has a newer epoch and already
 -- includes the change. `what` is HELD, SOLD or RELEASED, and `given_back` is the admission's total.
 local person, ticket, quantity, given_back, what, code, epoch, writer, limit =
@@ -51,7 +51,7 @@ end
 take_back(kept)
 if is_current then
   if code == 'refused' and admission.request ~= '' then
-    -- The admission was never confirmed, so a repeated request is decided again.
+    -- The admission was never confirmed, so a retried request is decided again.
     redis.call('HDEL', ANSWERS, of(item, person) .. '|' .. admission.request)
   end
   delete(person, admission)

@@ -3,7 +3,7 @@
 local writer, steps_left, watermark = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3]) or math.huge
 local ticket_seed, terms_count = ARGV[4], tonumber(ARGV[5]) or 0
 
--- Most arrivals of a crowd ask for the same, so each distinct set of terms is sent once, as these arguments.
+-- Most arrivals of a batch request the same, so each distinct set of terms is sent once, as these arguments.
 local TERMS = { 'minimum', 'accepts_fewer', 'ticket',
   -- How long before an opening the arrival takes part in the lottery.
   'window',
@@ -36,7 +36,7 @@ local function read_arrivals()
   return arrivals
 end
 
--- Deciding about these people of the batch needs no lookup, so a refusal costs no Redis command.
+-- Deciding about these people of the batch needs no lookup, so a rejection costs no Redis command.
 local newcomers = {}
 
 -- A caller waits for a draw that is at most this many microseconds away.
@@ -65,11 +65,11 @@ local function complete_until()
   return math.max(math.min(watermark, clock), last_arrival)
 end
 
--- The answers are counted here, and added to the pool's counters once for the whole batch.
+-- The results are counted here, and added to the pool's counters once for the whole batch.
 local counts = {}
 
--- A reply without a result is repeated by the caller, so a request is counted with its result. People who
--- came early are counted when they ask for theirs.
+-- A reply without a result is retried by the caller, so a request is counted with its result. People who
+-- came early are counted when they fetch theirs.
 local function answer(arrival, counter, ...)
   if not arrival.is_drawn then
     counts.requests = (counts.requests or 0) + 1
@@ -126,7 +126,7 @@ local function units_bought(admission)
   return admission and admission.sold + (admission.state == 'S' and admission.quantity or 0) or 0
 end
 
--- Whether an arrival asks for the same units as the request that led to these admissions.
+-- Whether an arrival requests the same units as the request that led to these admissions.
 local function asks_the_same(arrival, asked, admissions)
   local accepts_fewer = arrival.accepts_fewer == '1'
   for _, it in ipairs(admissions) do
@@ -172,7 +172,7 @@ local function reply_again(arrival, asked, own)
   local live = filter(own, function(it) return it.request == request and (is_unpaid(it) or waits(it)) end)
   local is_same = #live > 0 and asks_the_same(arrival, asked, live)
   if is_same and redis.call('SREM', UNTOLD, person) == 1 then
-    -- Decided at the opening, and told now.
+    -- Decided at the opening, and reported now.
     local held = filter(live, is_unpaid)
     return answer(arrival, nil, #held > 0 and 'ADMITTED_EARLY' or 'JOINED_EARLY', positions(own), pack_first(held))
   end
@@ -263,7 +263,7 @@ end
 local next_lot = first_lot()
 
 -- A person has one lot. The first arrival counts. A later one stores that lot once more, so that no reply
--- confirms a lot whose commit is still under way.
+-- confirms a lot whose commit is still in progress.
 local function join_lottery(arrival, own, opens)
   local first = arrival_of(arrival.lot)
   if not first then
@@ -299,7 +299,7 @@ local function chance_of(arrival, line)
   local kept, next_wave, is_next_lottery_open = next_wave_of(arrival, line)
   local free = number(of(item, 'free')) - kept
   local units = needed(line.quantity, arrival.accepts_fewer == '1', free)
-  -- Units can come back between two parts of a draw. No lot gets what a better one was refused.
+  -- Units can come back between two parts of a draw. No lot gets what a better one was rejected.
   local refusal = arrival.is_drawn and of(item, 'refused:' .. arrival.draw_at)
   local refused = refusal and tonumber(field(refusal)) or math.huge
   local fits = state == 'OPEN' and free >= units and units < refused and waitlist_length(item) == 0

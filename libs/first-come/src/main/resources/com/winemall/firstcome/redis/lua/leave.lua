@@ -1,4 +1,4 @@
--- Takes a person out of the waitlists, the entry queue and the lottery, or only out of the waitlist of one item. The
+-- Removes a person from the waitlists, the entry queue and the lottery, or only from the waitlist of one item. The
 -- next one on a waitlist may want less, so it is served.
 local person, writer, limit, lot, only = ARGV[1], ARGV[2], tonumber(ARGV[3]), ARGV[4], tonumber(ARGV[5])
 local state, run = unpack(redis.call('HMGET', POOL, 'state', 'run'))

@@ -6,13 +6,13 @@ local POOL, PEOPLE, WAITLIST, ENTRIES, ENDED, ANSWERS, ENTRY_QUEUE, SECONDS, LOT
 -- PEOPLE   hash: person → last admission to an item, as `pack` writes it
 -- WAITLIST sorted set: waiting people by item and ticket
 -- ENTRIES  stream: decisions that PostgreSQL has not stored yet
--- ENDED    hash: ticket → SOLD or RELEASED, so that each is applied once; 'ticket|back' → the units given back
--- ANSWERS  hash: 'person|request' → the admission that a repeated request returns
+-- ENDED    hash: ticket → SOLD or RELEASED, so that each is applied once; 'ticket|back' → the units released
+-- ANSWERS  hash: 'person|request' → the admission that a retried request returns
 -- ENTRY_QUEUE     hash: person → slot in the entry queue, 'time|ticket'
 -- SECONDS  hash: 'second:code' → counter
 -- LOTS     sorted set: the lots that have yet to be drawn, by their opening
 -- LOT_ARRIVALS  hash: lot → the arrival that its draw will decide, as JSON
--- UNTOLD   set: the people who were admitted in a draw, and have not asked for it yet
+-- UNTOLD   set: the people who were admitted in a draw, and have not fetched the result yet
 --
 -- An item is its position, from 0. Its counters in POOL, and its people in PEOPLE, WAITLIST and ANSWERS, have the
 -- names that `of` makes.
@@ -180,7 +180,7 @@ end
 --   W  waiting                  H  admitted                  S  sold
 --   w  waiting, not stored yet  h  admitted, not stored yet
 -- `sold` is the number of units bought with earlier tickets, `bought` the reference of the last of them.
--- `up_to` is the number of units that a person who accepts fewer has asked for, and otherwise '0'.
+-- `up_to` is the number of units that a person who accepts fewer has requested, and otherwise '0'.
 local function pack(admission)
   return table.concat({ admission.state, admission.ticket, admission.number, admission.quantity, admission.sold,
     admission.arrived, admission.admitted, admission.reference, admission.bought, admission.up_to,
@@ -202,7 +202,7 @@ local function admission_of(person, item)
   return unpack_admission(redis.call('HGET', PEOPLE, of(item, person)))
 end
 
--- Returns a person's admissions to all items: the last ones, or those that answer a request.
+-- Returns a person's admissions to all items: the last ones, or the results of a request.
 local function admissions_of(person, request)
   local names, found = {}, {}
   for i, item in ipairs(items()) do
@@ -356,7 +356,7 @@ local function needed(quantity, accepts_fewer, free)
   return accepts_fewer and math.max(1, math.min(quantity, free)) or quantity
 end
 
--- Whether a person wants more units than could become free, even if all held units were given back.
+-- Whether a person wants more units than could become free, even if all held units were released.
 local function wants_too_much(item, quantity, free)
   return free > 0 and quantity > free + number(of(item, 'held'))
 end
@@ -373,7 +373,7 @@ local function leave_waitlists(writer, person, admissions)
   return entry
 end
 
--- Takes a person out of the waitlist who will get no units.
+-- Removes a person who will get no units from the waitlist.
 local function dismiss(writer, person, admission)
   admission.unserved = true
   return leave_waitlists(writer, person, { admission })
@@ -415,8 +415,8 @@ local function serve_waitlists(writer, limit)
   return entries
 end
 
--- Takes over the items that the pool has in PostgreSQL, from ARGV[from] on, with four arguments each. After an
--- item has shrunk, `free` is negative until Redis has ended the admissions that PostgreSQL has released or refused.
+-- Applies the items that the pool has in PostgreSQL, from ARGV[from] on, with four arguments each. After an
+-- item has shrunk, `free` is negative until Redis has ended the admissions that PostgreSQL has released or rejected.
 local function follow_items(from)
   for i = from, #ARGV, 4 do
     local item, quantity, per_person, stays_open = tonumber(ARGV[i]), ARGV[i + 1], ARGV[i + 2], ARGV[i + 3] == '1'

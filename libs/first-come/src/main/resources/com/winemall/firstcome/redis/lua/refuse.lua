@@ -1,5 +1,5 @@
--- Refuses many people at once if the pool has nothing left, no waitlist and no lots. ARGV[1] has a line
--- 'person|request' for each. Returns one character for each line: '1' if the person is refused, and '0' if enter.lua
+-- Rejects many people at once if the pool has nothing left, no waitlist and no lots. ARGV[1] has a line
+-- 'person|request' for each. Returns one character for each line: '1' if the person is rejected, and '0' if enter.lua
 -- has to decide. Returns nothing if the pool is not sold out.
 local function is_sold_out()
   if field('state') ~= 'OPEN' or field('line') == '1' or first_lot() or is_outdated(field('run'))

@@ -1,4 +1,4 @@
--- Notes the watermark of a gateway if there are arguments, and returns the earliest one whose lease still runs.
+-- Records the watermark of a gateway if there are arguments, and returns the earliest one whose lease still runs.
 -- It belongs to no pool. Its only key is a hash: gateway → 'watermark|end of the lease'.
 local WATERMARKS = KEYS[1]
 local gateway, watermark, lease_millis = ARGV[1], ARGV[2], ARGV[3]

@@ -87,8 +87,7 @@ class DataLossRepository {
                 .optional();
     }
 
-    /// Removes the heartbeats of instances that stopped so long ago that Kafka has forgotten them,
-    /// too.
+    /// Removes the heartbeats of instances that stopped so long ago that they have expired in Kafka, too.
     void removeOldHeartbeats() {
         jdbc.sql(
                         """

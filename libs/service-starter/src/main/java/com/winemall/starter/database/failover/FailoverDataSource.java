@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 
-/// Opens the connections of a pool, and remembers which server each of them leads to.
+/// Opens the connections of a pool, and records which server each of them leads to.
 final class FailoverDataSource extends AbstractDriverBasedDataSource {
 
     private static final Logger log = LoggerFactory.getLogger(FailoverDataSource.class);

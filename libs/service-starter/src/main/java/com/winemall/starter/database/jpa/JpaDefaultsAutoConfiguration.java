@@ -20,8 +20,7 @@ public class JpaDefaultsAutoConfiguration {
         return new SqlFailureTranslator();
     }
 
-    /// If JPA is on the class path, the validator asks Hibernate for each field of each request
-    /// whether it is loaded. Requests are never entities, so that time is saved.
+    /// If JPA is on the class path, the validator checks with Hibernate whether each field of each request is loaded. Requests are never entities, so that time is saved.
     @Bean
     ValidationConfigurationCustomizer validationWithoutJpa() {
         return configuration -> {

@@ -21,7 +21,7 @@ final class SqlFailureTranslator implements SQLExceptionTranslator {
         if (translated != null) {
             return translated;
         }
-        // The pool closes a broken connection, and then refuses its rollback without an SQL state.
+        // The pool closes a broken connection, and then rejects its rollback without an SQL state.
         // The transaction manager throws that failure instead of the one that broke the connection.
         if (sql == null && failure.getSQLState() == null) {
             return new DataAccessResourceFailureException(task, failure);

@@ -41,7 +41,7 @@ public class Outbox {
         add(List.of(message));
     }
 
-    /// Like [#add(List)], but during a [rush][RushDetector] the messages stay in the table until it
+    /// Like [#add(List)], but during a [traffic spike][RushDetector] the messages stay in the table until it
     /// is over, for [RushDetector#DELAY_MAX] at most. Later messages about the same things may
     /// overtake them.
     @Transactional(propagation = Propagation.MANDATORY)

@@ -69,13 +69,13 @@ final class OutboxSender extends Worker {
         }
     }
 
-    /// Enqueues committed rows that wait for the end of a [rush][RushDetector]. If the queue is
+    /// Enqueues committed rows that wait for the end of a [traffic spike][RushDetector]. If the queue is
     /// full, a row waits until its lease expires.
     void hold(List<Long> rowIds) {
         rowIds.forEach(held::offer);
     }
 
-    /// Sends rows whose lease has expired, after a crash, an outage or a [rush][RushDetector]. Rows
+    /// Sends rows whose lease has expired, after a crash, an outage or a [traffic spike][RushDetector]. Rows
     /// in flight keep their lease, so a slow sender causes no duplicates.
     ///
     /// @return how many rows were sent

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The polling publisher of the transactional outbox: sends messages left behind by a crash, an
-/// outage or a [rush][RushDetector], and measures the backlog.
+/// outage or a [traffic spike][RushDetector], and measures the backlog.
 class OutboxSweepJob implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSweepJob.class);

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /// sent before the watermark is still in flight, and neither is its reply. A resend timer therefore
 /// compares its due times with the watermark instead of the clock.
 ///
-/// A pass follows the route of a message: it notes the backlog of the first hop, waits until that
+/// A pass follows the route of a message: it records the backlog of the first hop, waits until that
 /// is drained, and goes on to the next hop. After the last hop, the start of the pass becomes the
 /// watermark. This is sound because a consumer commits an offset only after it has sent its
 /// replies.

@@ -2,7 +2,7 @@ package com.winemall.starter.messaging.outbox;
 
 import java.time.Duration;
 
-/// Detects a traffic spike (a rush) on this instance. During a rush, messages that only trigger
+/// Detects a traffic spike on this instance. During a spike, messages that only trigger
 /// emails are deferred ([Outbox#addAfterRush]), which leaves the CPU to customers who are waiting
 /// for a response or to pay. Saga messages are never deferred. This class is thread-safe.
 public final class RushDetector {
@@ -10,15 +10,15 @@ public final class RushDetector {
     /// The number of concurrent entries or admissions that counts as a spike.
     private static final int CROWD = 16;
 
-    /// The longest that anything waits for the end of a rush.
+    /// The longest that anything waits for the end of a spike.
     static final Duration DELAY_MAX = Duration.ofSeconds(45);
 
     private long beginNanos = System.nanoTime();
     private long endNanos = beginNanos;
 
-    /// Starts or extends a rush if enough customers are being served concurrently.
+    /// Starts or extends a spike if enough customers are being served concurrently.
     ///
-    /// @param lasting the duration of the rush if no further spike follows
+    /// @param lasting the duration of the spike unless it is extended
     public synchronized void observe(long people, Duration lasting) {
         long now = System.nanoTime();
         if (people >= CROWD) {

@@ -22,7 +22,7 @@ import org.springframework.transaction.annotation.Transactional;
 /// The table `idempotency_key`.
 public class IdempotencyKeyRepository implements RetentionPolicyProvider {
 
-    /// The API promises to remember a key for one day; the second day is a safety margin.
+    /// The API promises to retain a key for one day; the second day is a safety margin.
     static final Duration KEPT_FOR = Duration.ofDays(2);
 
     private final JdbcClient jdbc;

@@ -71,8 +71,7 @@ class FailoverWatcherIT {
         assertThat(sale.get()).isOne();
     }
 
-    /// A client cannot vanish on the loopback interface, so this asks the server what its kernel
-    /// was told about the socket.
+    /// A client cannot vanish on the loopback interface, so this queries the server for the options of its socket.
     @Test
     void the_server_gives_up_a_client_that_is_silent_for_30_seconds() {
         var settings =
@@ -86,7 +85,7 @@ class FailoverWatcherIT {
                         "tcp_user_timeout=30000");
     }
 
-    /// The old primary has lost its replica, so it answers the watcher but finishes no commit.
+    /// The old primary has lost its replica, so it responds to the watcher but finishes no commit.
     @Test
     void only_the_connections_to_a_replaced_primary_end_even_if_it_still_answers()
             throws Exception {

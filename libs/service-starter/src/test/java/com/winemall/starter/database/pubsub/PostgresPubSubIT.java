@@ -127,7 +127,7 @@ class PostgresPubSubIT {
         transaction.executeWithoutResult(_ -> sending.sendAfterCommit(CHANNEL, List.of(notice)));
     }
 
-    /// Sends a notification past the sender, and waits until only that one has been heard.
+    /// Sends a notification past the sender, and waits until only that one has been received.
     private void awaitDirect(String notice) {
         listening.sendWithCommit(CHANNEL, List.of(notice));
         awaitHeard(notice);

@@ -143,8 +143,8 @@ class OutboxOutageIT {
 
         assertThat(sender.sweep()).as("the one that has waited too long").isOne();
         var idle = new OutboxSender(table, publisher, limits(100, 100), new RushDetector());
-        assertThat(idle.sweep()).as("by an instance without a crowd").isZero();
-        // A last crowd that lasts no time ends the rush.
+        assertThat(idle.sweep()).as("by an instance without a traffic spike").isZero();
+        // An observation with a duration of zero ends the spike.
         rush.observe(100, Duration.ZERO);
         assertThat(sender.sweep()).isOne();
 
@@ -356,7 +356,7 @@ class OutboxOutageIT {
         } catch (ExecutionException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
-        // The producer's `max.block.ms` is too short for the first answer of a new broker.
+        // The producer's `max.block.ms` is too short for the first response of a new broker.
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> !new KafkaTemplate<>(producers).partitionsFor(topic).isEmpty());
