@@ -3,7 +3,7 @@ spring:
   main:
     web-application-type: reactive
     banner-mode: "off"
-  # Longer than the longest `Prefer: wait`, so that requests in progress are answered.
+  # Longer than the longest `Prefer: wait`, so that in-flight requests complete.
   lifecycle.timeout-per-shutdown-phase: 40s
   # Graceful shutdown has ended by then; the default waits for two more seconds.
   reactor.netty.shutdown-quiet-period: 0s
@@ -80,7 +80,7 @@ resilience4j.circuitbreaker:
     wait-duration-in-open-state: 1s
     permitted-number-of-calls-in-half-open-state: 3
     # A breaker that gets too few trial calls closes by itself. It would otherwise admit only three
-    # requests of a crowd that comes long after an outage. The wait is longer than the timeouts of
+    # requests of a spike that comes long after an outage. The wait is longer than the timeouts of
     # orders and payments, so trial calls that hang open it again first.
     automatic-transition-from-open-to-half-open-enabled: true
     max-wait-duration-in-half-open-state: 30s
@@ -94,7 +94,7 @@ management:
   endpoints.web.exposure.include: [health]
   endpoints.web.discovery.enabled: false
   endpoint.health.probes.enabled: true
-  # Ready without Redis and without services: the gateway answers 503 for them.
+  # Ready without Redis and without services: the gateway returns 503 for them.
   endpoint.health.group.readiness.include: [readinessState]
   tracing:
     sampling.probability: ${winemall.tracing.sampled:0.0}
@@ -102,7 +102,7 @@ management:
     baggage.enabled: false
     # Each meter would look for a trace eleven times a second.
     exemplars.include: none
-  # Clients do not decide which requests are recorded, whatever their traceparent says.
+  # Clients do not decide which requests are recorded, whatever their traceparent's flags.
   opentelemetry.tracing.sampler: trace-id-ratio
   # See RequestTracingFilter.
   observations.enable.http.server.requests: false
@@ -128,7 +128,7 @@ winemall:
     coupon-service.address: http://127.0.0.1:8084
     order-orchestrator.address: http://127.0.0.1:8085
     notification-service.address: http://127.0.0.1:8086
-  # How many requests a service gets at a time. The others wait for their turn, see ServiceBulkhead.
+  # How many requests a service gets at a time. The others are queued, see ServiceBulkhead.
   requests-at-once-max:
     ordinary: 32
     credentials: 16

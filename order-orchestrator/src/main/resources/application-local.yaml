@@ -1,4 +1,4 @@
-# The secret is public, so it is refused without this profile.
+# The secret is public, so it is rejected without this profile.
 winemall:
   audit.schedule.interval: 15m
   auditor.secret: this-auditor-is-for-the-local-mall-only

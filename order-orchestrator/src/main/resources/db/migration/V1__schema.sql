@@ -25,7 +25,7 @@ create table saga (
     constraint saga_pkey primary key (order_id)
 ) with (fillfactor = 50);
 
--- A saga that is under way has a due_at or is paused, so these two indexes count the open sagas
+-- An in-flight saga has a due_at or is paused, so these two indexes count the open sagas
 -- without reading the others.
 create index saga_due_at on saga (due_at) where due_at is not null;
 create index saga_paused on saga (order_id) where paused;
@@ -53,7 +53,7 @@ create table saga_log (
     note            text,
     actor           text,
     message_type    text,
-    message         jsonb,      -- without addresses, because it is kept after its customer has left
+    message         jsonb,      -- without addresses, because it is retained after the account is deleted
 
     -- The first attempt of a command is logged in the row of the entry that caused it (ADR 115).
     sent_step       text,
@@ -84,7 +84,7 @@ create table archived_saga (
     constraint archived_saga_pk primary key (order_id)
 );
 
--- Replies whose sagas were not visible when they arrived. They wait here, so that the poll goes on.
+-- Replies whose sagas were not visible when they arrived. They are parked to unblock the poll.
 create table early_reply (
     order_id    uuid        not null,
     message_id  text        not null,
@@ -98,8 +98,8 @@ create table early_reply (
 
 -- Repairs ----------------------------------------------------------------------------------------
 
--- Orders that Kafka has announced, and whose sagas this database has lost. Kafka keeps its records
--- only for some days, so the event is copied here until a repair has made the saga again.
+-- Orders that have an event in Kafka, and whose sagas this database has lost. Kafka retains records
+-- only for some days, so the event is copied here until a repair has recreated the saga.
 create table lost_saga (
     order_id     uuid  not null,
     order_placed jsonb not null,
@@ -146,11 +146,11 @@ create table shop_audit_check (
 );
 
 -- One row for each violation of a rule, from the audit that finds it to the one that no longer does.
--- The row is kept afterwards, because it records what operators have decided.
+-- The row is retained afterwards, because it records what operators have decided.
 create table audit_finding (
     id              uuid        not null,
     rule            text        not null, -- the name of an AuditRule
-    subject         uuid        not null, -- the rule says whether this is an order, a wine or a sale
+    subject         uuid        not null, -- the rule determines whether this is an order, a wine or a sale
     detail          text        not null,
     found_at        timestamptz not null,
     acknowledged_at timestamptz,

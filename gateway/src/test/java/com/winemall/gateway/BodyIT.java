@@ -211,7 +211,7 @@ class BodyIT {
                         .POST(body));
     }
 
-    /// Reads one answer to its end, which Content-Length tells.
+    /// Reads one response, up to its Content-Length.
     private static String statusLine(Socket socket) throws IOException {
         var status = line(socket);
         int length = 0;

@@ -97,7 +97,7 @@ class InstancesIT {
                                 .status();
         await().until(() -> status.getAsInt() == 503);
 
-        // The instances take turns, so one of these two requests is meant for the one that hangs.
+        // The instances alternate, so one of these two requests is meant for the one that hangs.
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> status.getAsInt() == 200 && status.getAsInt() == 200);
 

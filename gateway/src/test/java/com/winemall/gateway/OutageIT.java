@@ -200,7 +200,7 @@ class OutageIT {
         return breakers.circuitBreaker(service + "/ORDINARY@" + instance.address().getAuthority());
     }
 
-    /// Lets requests time out until the gateway also refuses one that the service would answer. A
+    /// Lets requests time out until the gateway also rejects one that the service would serve. A
     /// fixed number of requests would not do, because a breaker stays open for only half a second.
     private void hangUntilRefused(TimeoutProfile profile, String path) {
         await().atMost(Duration.ofSeconds(40))

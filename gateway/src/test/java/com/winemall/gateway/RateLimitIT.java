@@ -173,7 +173,7 @@ class RateLimitIT {
         assertThat(limitedLocally()).isGreaterThan(before);
     }
 
-    /// Without Redis the handshake is answered at once, before the web server has read the
+    /// Without Redis the handshake completes at once, before the web server has read the
     /// request's end.
     @Test
     void a_websocket_that_was_opened_without_redis_outlives_the_request_timeout()

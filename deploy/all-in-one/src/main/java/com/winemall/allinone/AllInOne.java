@@ -11,7 +11,7 @@ import java.util.List;
 /// Arguments are Spring properties for all services, such as `--spring.profiles.active=local`. An
 /// argument that begins with a service's name is for that service only:
 /// `--gateway:server.port=9000`. `@FILE` stands for the arguments in a file, one on each line,
-/// which is read at each start of a service. `--training` records a start cache and ends; see
+/// which is read at each start of a service. `--training` records an AOT cache and ends; see
 /// [AotTrainingRun].
 public final class AllInOne {
 
@@ -33,7 +33,7 @@ public final class AllInOne {
         services.start();
     }
 
-    /// Each service would refuse these variables, too, but its start would be repeated for ever.
+    /// Each service would reject these variables, too, but its startup would be retried for ever.
     private static void exitOnUnknownVariables() {
         try {
             new KnownSettings().requireKnown(System.getenv().keySet());

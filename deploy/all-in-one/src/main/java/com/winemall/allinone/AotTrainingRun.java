@@ -5,7 +5,7 @@ import org.springframework.boot.SpringApplication.AbandonedRunException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.LifecycleProcessor;
 
-/// Creates the contexts of all services without starting them. A JVM that records its start cache
+/// Creates the contexts of all services without starting them. A JVM that records its AOT cache
 /// (`-XX:AOTCacheOutput`) thereby loads and links nearly all their classes, without a database, a
 /// broker or a port.
 final class AotTrainingRun {

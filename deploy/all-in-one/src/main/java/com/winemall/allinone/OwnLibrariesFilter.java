@@ -21,7 +21,7 @@ import org.springframework.core.env.Environment;
 /// others.
 final class OwnLibrariesFilter implements AutoConfigurationImportFilter, EnvironmentAware {
 
-    /// The property that names the list of a program's libraries on the class path.
+    /// The property that names the list of a service's libraries on the class path.
     static final String LIBRARIES = "all-in-one.libraries";
 
     private static final Map<String, String> JARS = new ConcurrentHashMap<>();

@@ -41,7 +41,7 @@ enum Service {
         return "services/" + id + "-exec/";
     }
 
-    /// @param all arguments of the program, see [AllInOne]
+    /// @param all command-line arguments, see [AllInOne]
     /// @return the arguments for this service, and the properties that the shared class path
     ///   requires
     String[] arguments(String[] all) {

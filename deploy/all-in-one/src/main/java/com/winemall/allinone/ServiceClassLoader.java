@@ -1,7 +1,7 @@
 package com.winemall.allinone;
 
 /// Identifies the service that a thread belongs to: new threads inherit it as their context class
-/// loader, virtual threads included. It defines no classes, so that the start cache contains all of
+/// loader, virtual threads included. It defines no classes, so that the AOT cache contains all of
 /// them.
 final class ServiceClassLoader extends ClassLoader {
 

@@ -5,6 +5,6 @@ enum ServiceState {
     READY,
     /// It runs, but its readiness probe fails, for example without its database.
     NOT_READY,
-    /// Its last start failed and will be repeated.
+    /// Its last start failed and will be retried.
     FAILED
 }

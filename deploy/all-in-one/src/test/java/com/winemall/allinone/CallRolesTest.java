@@ -37,7 +37,7 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Asks the security filter about each operation of all services, for each kind of caller. No
+/// Checks the security filter for each operation of all services, for each kind of caller. No
 /// service is started.
 class CallRolesTest {
 
@@ -135,7 +135,7 @@ class CallRolesTest {
             boolean isForUsers =
                     isPublic || roles.contains(AccessRules.ANY_TOKEN) || roles.contains("CUSTOMER");
             boolean isForServices = roles.contains(AccessRules.SERVICE);
-            // Spring answers HEAD wherever there is a GET.
+            // Spring serves HEAD wherever there is a GET.
             for (var target : List.of(call, call.replaceFirst("^GET", "HEAD"))) {
                 assertThat(isAllowed(target, null)).as(target).isEqualTo(isPublic);
                 assertThat(isAllowed(target, AccessRules.SERVICE))

@@ -252,8 +252,8 @@ class OpenApiTest {
                 .allMatch(call -> calls.get(call).path("requestBody").findValue("example") != null);
     }
 
-    /// The gateway answers `/api/shop` itself, to all visitors. It also lets a few calls pass that
-    /// look like a public one, such as `/api/products/shortages`, and their service refuses them.
+    /// The gateway serves `/api/shop` itself, to all visitors. It also lets a few calls pass that
+    /// look like a public one, such as `/api/products/shortages`, and their service rejects them.
     @Test
     void the_gateway_lets_visitors_through_to_the_public_operations() throws IOException {
         var calls = calls();

@@ -108,7 +108,7 @@ class ApiKeyTokenExchanger {
 
     private Exchanged read(ServiceClient.Response response) {
         if (!response.isOk()) {
-            throw new IllegalStateException("user-service answered " + response.status());
+            throw new IllegalStateException("user-service returned status " + response.status());
         }
         var answer = json.readValue(response.body(), KeyExchange.Answer.class);
         return new Exchanged(answer.accessToken(), new AtomicLong(ticker.read()));

@@ -25,7 +25,7 @@ class OriginFilter implements RequestFilter {
             "If these are the shop's own pages, set winemall.shop.url to their origin, and let the"
                     + " proxy pass the Host header";
 
-    /// Warnings are throttled because any client can cause a refusal.
+    /// Warnings are throttled because any client can cause a rejection.
     private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
 
     private final AtomicReference<Instant> nextWarning = new AtomicReference<>(Instant.MIN);
@@ -49,8 +49,8 @@ class OriginFilter implements RequestFilter {
         if (isWarningDue()) {
             log.atWarn()
                     .addKeyValue("origin", origin)
-                    .addKeyValue("called", called)
-                    .log("cross-origin request refused. " + ADVICE);
+                    .addKeyValue("target", called)
+                    .log("cross-origin request rejected. " + ADVICE);
         }
         return exchange.refuse(
                 GatewayProblem.FORBIDDEN,

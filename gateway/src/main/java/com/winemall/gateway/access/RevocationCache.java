@@ -42,7 +42,7 @@ public class RevocationCache {
     /// A periodic full reload catches commits that took longer than the overlap.
     private static final Duration WHOLE_LIST_INTERVAL = Duration.ofMinutes(1);
 
-    /// A revocation is kept for longer than any access token is valid.
+    /// A revocation is retained for longer than any access token is valid.
     private static final Duration KEPT_FOR = Duration.ofHours(1);
 
     private final ServiceClient calls;
@@ -108,7 +108,7 @@ public class RevocationCache {
 
     private void merge(ServiceClient.Response response) {
         if (!response.isOk()) {
-            throw new IllegalStateException("user-service answered " + response.status());
+            throw new IllegalStateException("user-service returned status " + response.status());
         }
         for (var revocation : json.readValue(response.body(), Revocation[].class)) {
             known.asMap().merge(revocation.customerId(), revocation, Revocation::and);

@@ -21,8 +21,7 @@ public class AdmissionJob implements SmartLifecycle {
     /// The room stays in use for this long, so that a shared cache is not refilled in a short lull.
     private static final Duration COOL_DOWN = Duration.ofSeconds(5);
 
-    /// For this long after buyers had to wait, arrivals get only idle processor time. A rush of
-    /// entries is followed by the winners' sagas and checkouts, whose delay the gateway would see
+    /// For this long after buyers had to wait, arrivals get only idle processor time. A spike of entries is followed by the winners' sagas and checkouts, whose delay the gateway would see
     /// too late.
     private static final Duration BUYERS_FIRST = Duration.ofSeconds(15);
 
@@ -45,7 +44,7 @@ public class AdmissionJob implements SmartLifecycle {
     private Duration buyersFirst = Duration.ZERO;
 
     /// Refreshes beyond the admission rate, as a leaky bucket. If a cache in front serves the
-    /// documents, they are the first that the gateway sees of a crowd.
+    /// documents, they are the gateway's first sign of a spike.
     private double excessRefreshes;
 
     AdmissionJob(

@@ -36,7 +36,7 @@ public class AdmissionQueue {
 
     private static final int REFRESH_SECONDS_MAX = 45;
 
-    /// Refreshes are timed for at least this rate, so that visitors are back before their turn even
+    /// Refreshes are timed for at least this rate, so that visitors return before they are due even
     /// if a throttled rate recovers.
     private static final int ASSUMED_RATE_MIN = 150;
 
@@ -72,7 +72,7 @@ public class AdmissionQueue {
         return true;
     }
 
-    /// Queues a request. Cancelling the result gives up the request, but not the place.
+    /// Queues a request. Cancelling the result abandons the request, but not the place.
     ///
     /// @param isNew whether the visitor has not seen the waiting page yet
     synchronized CompletableFuture<Admission> join(Ticket ticket, Client client, boolean isNew) {

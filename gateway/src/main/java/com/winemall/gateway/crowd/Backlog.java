@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /// The entries that are queued behind a batch, and make the same request as one of its entries. The
-/// batch lists them without their JWTs. If the release is sold out, the service refuses them in the
+/// batch lists them without their JWTs. If the release is sold out, the service rejects them in the
 /// same round trip, except for the customers who hold a place (ADR 51).
 record Backlog(List<Item> items) {
 
@@ -48,7 +48,7 @@ record Backlog(List<Item> items) {
         return new Backlog(items);
     }
 
-    /// @param sameAs the index of the batch's entry whose refusal this entry shares
+    /// @param sameAs the index of the batch's entry whose rejection this entry shares
     record Item(Waiting waiting, int sameAs) {
 
         String key() {

@@ -57,7 +57,7 @@ final class BatchPolicy {
         return isBacklogWanted;
     }
 
-    /// Batches shrink after a refusal, and stay small while bulk refusals clear most of the queue.
+    /// Batches shrink after a rejection, and stay small while bulk rejections clear most of the queue.
     ///
     /// @param queued the number of entries that were behind the batch when it was sent
     void onResponse(EntryBatchClient.Outcomes outcomes, int queued) {

@@ -11,45 +11,45 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Fans out one resource's state to many pages at a fixed rate. Updates are conflated: a page may
+/// Fans out one resource's state to many clients at a fixed rate. Updates are conflated: a client may
 /// skip states, but always gets the latest.
 ///
 /// A change is urgent, and is sent faster, unless it affects only the [#COUNTERS].
 final class Broadcast {
 
-    /// With four ticks a second, an urgent change reaches 10,000 pages in five seconds.
+    /// With four ticks a second, an urgent change reaches 10,000 clients in five seconds.
     static final int URGENT_FRAMES_PER_TICK = 450;
 
-    /// Any change reaches 200 pages in a second, and 10,000 in 50 seconds.
+    /// Any change reaches 200 clients in a second, and 10,000 in 50 seconds.
     static final int FRAMES_PER_TICK = 50;
 
     /// Matches the server time in a sale response. It always differs, so comparisons ignore it.
     private static final Pattern NOW = Pattern.compile("\"now\":\"[^\"]*\"");
 
     /// Matches the numbers that change whenever another customer pays, joins a waitlist or enters a
-    /// ballot. Zero does not match, because a page has another sentence for it.
+    /// ballot. Zero does not match, because the storefront shows a different text for it.
     private static final Pattern COUNTERS =
             Pattern.compile("\"(unpaid|waiting|entries)\":[1-9]\\d*");
 
     private static final State NOTHING = new State(new Content("", ""), new byte[0]);
 
-    /// Maps each page to the content that it was sent last.
+    /// Maps each client to the content that it was sent last.
     private final Map<PageConnection, Content> pages = new ConcurrentHashMap<>();
 
     private final Round urgent = new Round(URGENT_FRAMES_PER_TICK, Content::withoutCounters);
     private final Round ordinary = new Round(FRAMES_PER_TICK, Content::text);
     private volatile State latest = NOTHING;
 
-    /// Subscribes a page and sends it the current state, even if it already has it.
+    /// Subscribes a client and sends it the current state, even if it already has it.
     ///
-    /// @param isAtOnce whether to send immediately, instead of in the next tick's scan of all pages
+    /// @param isAtOnce whether to send immediately, instead of in the next tick's scan of all clients
     void add(PageConnection page, boolean isAtOnce) {
         var sent = isAtOnce ? latest : NOTHING;
         if (!sent.equals(NOTHING)) {
             page.send(sent.frame());
         }
         pages.put(page, sent.content());
-        // A round with a newer state may have begun without this page.
+        // A round with a newer state may have begun without this client.
         requestRoundsFor(sent.content());
     }
 
@@ -65,7 +65,7 @@ final class Broadcast {
     void publish(String frame) {
         var before = latest.content();
         var text = NOW.matcher(frame).replaceAll("");
-        // All pages share one instance of an unchanged content, whenever they have connected.
+        // All clients share one instance of an unchanged content, whenever they have connected.
         var content =
                 text.equals(before.text())
                         ? before
@@ -89,12 +89,12 @@ final class Broadcast {
         ordinary.advance();
     }
 
-    /// Whether all pages have been sent the latest state.
+    /// Whether all clients have been sent the latest state.
     synchronized boolean isDelivered() {
         return !ordinary.isRequested.get() && !ordinary.remaining.hasNext();
     }
 
-    /// Removes all pages. This and [#tick] are synchronized, so that no state follows the frame.
+    /// Removes all clients. This and [#tick] are synchronized, so that no state follows the frame.
     synchronized void endWith(String frame) {
         pages.keySet().forEach(page -> page.send(frame));
         pages.clear();
@@ -106,7 +106,7 @@ final class Broadcast {
     @SuppressWarnings("ArrayRecordComponent") // a frame is compared by identity
     private record State(Content content, byte[] frame) {}
 
-    /// Visits all pages in turn, and sends the latest state to those whose state differs from it.
+    /// Iterates over all clients, and sends the latest state to those whose state differs from it.
     private final class Round {
 
         private final int framesPerTick;
@@ -132,7 +132,7 @@ final class Broadcast {
             for (int sent = 0; sent < framesPerTick && remaining.hasNext(); ) {
                 var page = remaining.next();
                 var before = pages.get(page);
-                // The state is read last, so it is never older than what the page has.
+                // The state is read last, so it is never older than what the client has.
                 var state = latest;
                 if (before != null
                         && differ(before, state.content())

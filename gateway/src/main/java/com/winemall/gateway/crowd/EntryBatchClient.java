@@ -37,7 +37,7 @@ class EntryBatchClient {
         this.refusedInBacklog =
                 Counter.builder("winemall.entries.backlog.refused")
                         .description(
-                                "Entries that were refused in bulk because their release was sold out")
+                                "Entries that were rejected in bulk because their release was sold out")
                         .register(meters);
         this.calls = calls;
         this.json = json;
@@ -46,7 +46,7 @@ class EntryBatchClient {
     /// Blocks until the service has decided the entries, but not until it has committed them.
     ///
     /// @param watermark the queue's watermark; null for a side queue batch
-    /// @throws RuntimeException if the service does not respond, or refuses the whole batch
+    /// @throws RuntimeException if the service does not respond, or rejects the whole batch
     Outcomes send(
             PoolKind kind, List<Waiting> batch, Backlog backlog, @Nullable Instant watermark) {
         sent.increment();
@@ -69,7 +69,7 @@ class EntryBatchClient {
 
     private Replies read(PoolKind kind, ServiceClient.Response response) {
         if (!response.isOk()) {
-            throw new IllegalStateException(kind.upstream() + " answered " + response.status());
+            throw new IllegalStateException(kind.upstream() + " returned status " + response.status());
         }
         return json.readValue(response.body(), Replies.class);
     }
@@ -95,9 +95,9 @@ class EntryBatchClient {
 
     /// @param atOnce the immediate outcome of each entry
     /// @param afterCommit the final outcome of each entry that was [EntryOutcome.Pending]
-    /// @param refusedBacklog the indexes of the refused [Backlog] items; null if the service has no
+    /// @param refusedBacklog the indexes of the rejected [Backlog] items; null if the service has no
     ///   use for a backlog, as in a release with a waitlist
-    /// @param isSoldOut whether the last entry was refused as sold out
+    /// @param isSoldOut whether the last entry was rejected as sold out
     record Outcomes(
             List<EntryOutcome> atOnce,
             Mono<List<EntryOutcome>> afterCommit,

@@ -48,7 +48,7 @@ final class EntryBatchQueue {
     /// Openings are nearly always at a full second, so the watermark is reported just after each.
     private static final long REPORT_EVERY_MILLIS = 1_000;
 
-    /// The queue keeps resending an entry for this long if its service cannot decide it yet.
+    /// The queue retries an entry for this long if its service cannot decide it yet.
     private static final Duration REPEATED_FOR = Duration.ofSeconds(4);
 
     private final BlockingQueue<Waiting> queue = inArrivalOrder();
@@ -61,7 +61,7 @@ final class EntryBatchQueue {
     /// be sent again, oldest first.
     private final SequencedSet<Waiting> undecided = new LinkedHashSet<>();
 
-    /// The first place of each batch whose commit is under way.
+    /// The first sequence number of each batch whose commit is in flight.
     private final NavigableSet<Long> uncommitted = new ConcurrentSkipListSet<>();
 
     private final Semaphore commits = new Semaphore(UNCOMMITTED_BATCHES_MAX);
@@ -78,7 +78,7 @@ final class EntryBatchQueue {
             Thread.ofVirtual().name("side-entries").unstarted(() -> sendAll(sideQueue, () -> null));
     private final ExecutorService answering =
             Executors.newSingleThreadExecutor(
-                    Thread.ofPlatform().name("answers").daemon().factory());
+                    Thread.ofPlatform().name("entry-responses").daemon().factory());
     private final PoolKind kind;
     private final EntryBatchClient batches;
     private final Clock clock;
@@ -100,7 +100,7 @@ final class EntryBatchQueue {
         return receive(entry, new CompletableFuture<>());
     }
 
-    /// This method is synchronized so that a later place never gets an earlier time, and no
+    /// This method is synchronized so that a later sequence number never gets an earlier time, and no
     /// watermark passes an entry that has its time already.
     private synchronized Waiting receive(Entry entry, CompletableFuture<EntryOutcome> outcome) {
         var waiting = new Waiting(++places, clock.instant(), entry, outcome);

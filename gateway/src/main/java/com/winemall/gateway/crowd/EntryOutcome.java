@@ -27,7 +27,7 @@ sealed interface EntryOutcome {
     enum Wait {
         /// Its turn in the waiting room, or a write or a rebuild in progress. It keeps its place.
         TURN,
-        /// The opening. Its lot is stored, so it asks for the result as a new arrival.
+        /// The opening. Its lot is stored, so it requests the result as a new arrival.
         OPENING,
         /// The draw of a lottery, for which this or another gateway may still hold entries. No
         /// later entry may overtake it.

@@ -67,7 +67,7 @@ class EntryService {
         }
     }
 
-    /// Submits an entry that came on the WebSocket of a page. The arguments have the same meaning
+    /// Submits an entry that came on a WebSocket. The arguments have the same meaning
     /// as in the HTTP request for an entry.
     ///
     /// @param token the access token; null for an anonymous visitor
@@ -112,7 +112,7 @@ class EntryService {
         return waiting.outcome();
     }
 
-    /// Completes with the refusal, or empty if the entry has joined the queue. The rate limits also
+    /// Completes with the rejection, or empty if the entry has joined the queue. The rate limits also
     /// count entries with an invalid token.
     private Mono<EntryOutcome> check(Waiting waiting, Identity identity, EntrySource source) {
         var client =

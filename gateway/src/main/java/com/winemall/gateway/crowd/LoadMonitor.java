@@ -68,7 +68,7 @@ public class LoadMonitor implements SmartLifecycle {
         countedEntries =
                 quotas.create("load-of-entries", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
         Gauge.builder("winemall.entries.waiting", entries::get)
-                .description("Entries and claims that wait at the gateway for their answer")
+                .description("Entries and claims that wait at the gateway for their response")
                 .register(meters);
     }
 

@@ -44,7 +44,7 @@ class LoadSheddingFilter implements RequestFilter {
             shed.put(
                     priority,
                     Counter.builder("winemall.requests.shed")
-                            .description("Requests that were refused because of overload")
+                            .description("Requests that were rejected because of overload")
                             .tag("priority", priority.name())
                             .register(meters));
         }

@@ -144,7 +144,7 @@ public class MicroCache {
                 });
     }
 
-    /// A refusal is thrown instead of being cached, so it reaches no other reader of this path.
+    /// A rejection is thrown instead of being cached, so it reaches no other reader of this path.
     private Mono<ServiceClient.Response> cached(
             CachedResource resource, String path, @Nullable Jwt reader, ContextView context) {
         return answers.get(

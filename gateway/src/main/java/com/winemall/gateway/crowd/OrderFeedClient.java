@@ -76,7 +76,7 @@ class OrderFeedClient {
 
     /// @param subject the id of an order, a sale or a campaign
     /// @param version the subject's version, which increases with each change
-    /// @param frames the JSON frames for the customer's pages
+    /// @param frames the JSON frames for the customer's connections
     record Update(String customerId, String subject, long version, List<String> frames) {}
 
     /// Subscribes to the customer's current orders and their updates, until the token expires. Does

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.Jwt;
 
-/// One page's WebSocket. Sending is thread-safe and non-blocking: frames go into a bounded buffer,
+/// One client's WebSocket. Sending is thread-safe and non-blocking: frames go into a bounded buffer,
 /// and a slow consumer that fills it is disconnected.
 final class PageConnection {
 
@@ -34,10 +34,10 @@ final class PageConnection {
     /// the close frame.
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    /// A page is disconnected as too slow if more bytes than this wait in its send buffer.
+    /// A client is disconnected as too slow if more bytes than this wait in its send buffer.
     private static final int UNSENT_BYTES_MAX = 256 * 1024;
 
-    /// The page remembers the newest version of at most this many orders, sales and campaigns.
+    /// The connection tracks the newest version of at most this many orders, sales and campaigns.
     private static final int VERSIONS_MAX = 200;
 
     private final Channel channel;
@@ -48,7 +48,7 @@ final class PageConnection {
     private final SequencedMap<String, Long> versions = new LinkedHashMap<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    /// Null until the page has sent its first `watch`.
+    /// Null until the client has sent its first `watch`.
     private volatile @Nullable List<String> watched;
 
     private volatile long heardNanos = System.nanoTime();
@@ -71,8 +71,8 @@ final class PageConnection {
         this.onClose = onClose;
     }
 
-    /// Returns the source for the next entry of this page; only the first one has a permit already.
-    /// It must be called on the page's event loop.
+    /// Returns the source for the next entry of this client; only the first one has a permit already.
+    /// It must be called on the client's event loop.
     EntrySource source() {
         var source = new EntrySource(address, !hasEntered, token);
         hasEntered = true;
@@ -107,12 +107,12 @@ final class PageConnection {
         send(frame.getBytes(UTF_8));
     }
 
-    /// @param frame the UTF-8 frame, which is not copied, so that pages can share it
+    /// @param frame the UTF-8 frame, which is not copied, so that clients can share it
     void send(byte[] frame) {
         write(new TextWebSocketFrame(Unpooled.wrappedBuffer(frame)));
     }
 
-    /// Sends the change of an order, a coupon or a position, unless the page has a newer one.
+    /// Sends the change of an order, a coupon or a position, unless the client has a newer one.
     synchronized void send(OrderFeedClient.Update update) {
         var known = versions.get(update.subject());
         if (known != null && known >= update.version()) {
@@ -125,9 +125,9 @@ final class PageConnection {
         update.frames().forEach(this::send);
     }
 
-    /// Counts a frame that the page has sent. It must be called on the page's event loop.
+    /// Counts a frame that the client has sent. It must be called on the client's event loop.
     ///
-    /// @return false if the page has sent too many frames, or the connection is being closed
+    /// @return false if the client has sent too many frames, or the connection is being closed
     boolean received() {
         heardNanos = System.nanoTime();
         if (heardNanos - windowNanos > FRAME_WINDOW.toNanos()) {
@@ -140,7 +140,7 @@ final class PageConnection {
         return !isClosed.get();
     }
 
-    /// Pings the page when it is time, and closes a silent connection. Only one thread calls this.
+    /// Pings the client when it is time, and closes a silent connection. Only one thread calls this.
     void keepAlive(ConnectionSettings settings, long nowNanos) {
         if (nowNanos - heardNanos > settings.pongTimeout().toNanos()) {
             close(CloseReason.UNRESPONSIVE);
@@ -175,8 +175,7 @@ final class PageConnection {
         }
     }
 
-    /// Reactor Netty does not know of a close frame that is written to the channel, and would
-    /// answer the client's reply with a second one. Chromium then logs an error, and reports the
+    /// Reactor Netty does not know of a close frame that is written to the channel, and would send a second one after the client's reply. Chromium then logs an error, and reports the
     /// code 1006 instead of ours.
     private static final class SingleCloseFrame extends ChannelOutboundHandlerAdapter {
 

@@ -41,7 +41,7 @@ class PageConnectionRegistry implements OrderFeedClient.Listener, SmartLifecycle
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /// Further visitors at the same address get no WebSocket, and their pages poll instead.
+    /// Further visitors at the same address get no WebSocket, and poll instead.
     private static final int VISITORS_PER_ADDRESS_MAX = 100;
 
     private static final int PER_ADDRESS_MAX = 1_000;
@@ -116,7 +116,7 @@ class PageConnectionRegistry implements OrderFeedClient.Listener, SmartLifecycle
                 && byCustomer.getOrDefault(customer, List.of()).size() >= settings.perCustomerMax();
     }
 
-    /// Keeps a page until its channel is closed.
+    /// Registers a connection until its channel is closed.
     @SuppressWarnings("FutureReturnValueIgnored") // it is the future that is listened to
     PageConnection add(Channel channel, InetAddress address, @Nullable Jwt token) {
         var page = new PageConnection(channel, address, token, this::count);
@@ -136,7 +136,7 @@ class PageConnectionRegistry implements OrderFeedClient.Listener, SmartLifecycle
                     (_, others) ->
                             with(page, token, Objects.requireNonNullElse(others, List.of())));
         }
-        // The page is removed in a separate task. A failed write can close the channel inside a
+        // The connection is removed in a separate task. A failed write can close the channel inside a
         // `compute` for the same customer, and such calls must not be nested.
         channel.closeFuture()
                 .addListener(_ -> channel.eventLoop().execute(() -> remove(page, lease)));
@@ -181,8 +181,8 @@ class PageConnectionRegistry implements OrderFeedClient.Listener, SmartLifecycle
 
     @Override
     public void changed(OrderFeedClient.Update update) {
-        // Unlike `get`, `computeIfPresent` waits while a page of this customer is being added. This
-        // update may contain the current orders that the new page has subscribed to.
+        // Unlike `get`, `computeIfPresent` waits while a connection of this customer is being added. This
+        // update may contain the current orders that the new connection has subscribed to.
         byCustomer.computeIfPresent(
                 update.customerId(),
                 (_, pages) -> {
@@ -244,7 +244,7 @@ class PageConnectionRegistry implements OrderFeedClient.Listener, SmartLifecycle
         feed.start(this);
     }
 
-    /// Closes all connections, which makes the pages reconnect. Otherwise the web server's shutdown
+    /// Closes all connections, which makes the clients reconnect. Otherwise the web server's shutdown
     /// would wait for these connections, as it does for requests in progress.
     @Override
     public void stop() {

@@ -19,8 +19,8 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 
-/// Pushes [MicroCache] responses, such as a release's state, to subscribed pages. Each is fetched
-/// once a second and encoded once, regardless of the number of pages. A [Broadcast] throttles the
+/// Pushes [MicroCache] responses, such as a release's state, to subscribed clients. Each is fetched
+/// once a second and encoded once, regardless of the number of clients. A [Broadcast] throttles the
 /// fan-out, which is the first work to be shed under load.
 ///
 /// Access is rechecked before each push, because the merchant can change the age check while pages
@@ -30,20 +30,20 @@ class SubscriptionPublisher {
 
     private static final Logger log = LoggerFactory.getLogger(SubscriptionPublisher.class);
 
-    /// How many paths one page may watch.
+    /// How many paths one client may watch.
     static final int PATHS_MAX = 5;
 
     private static final Duration TICK = Duration.ofMillis(250);
 
-    /// The cool-down after an overload, in ticks. Pages have just received their responses, and the
+    /// The cool-down after an overload, in ticks. Clients have just received their responses, and the
     /// winners' orders need the CPU.
     private static final int RECOVERY_TICKS = 12;
 
-    /// All pages together can watch at most this many paths, because each path costs a service one
+    /// All clients together can watch at most this many paths, because each path costs a service one
     /// request a second.
     private static final int WATCHES_MAX = 200;
 
-    /// A watch is charged to one page's quota and is free for the others, so a popular release can
+    /// A watch is charged to one client's quota and is free for the others, so a popular release can
     /// always be watched.
     private static final int PER_ADDRESS_MAX = 20;
 
@@ -62,8 +62,8 @@ class SubscriptionPublisher {
         this.load = load;
     }
 
-    /// Replaces a page's subscriptions. Paths that are uncacheable, forbidden or over quota are
-    /// skipped, and the page keeps polling them.
+    /// Replaces a client's subscriptions. Paths that are uncacheable, forbidden or over quota are
+    /// skipped, and the client keeps polling them.
     void replace(PageConnection page, List<String> wanted) {
         var paths =
                 wanted.stream()
@@ -72,7 +72,7 @@ class SubscriptionPublisher {
                         .filter(it -> cache.has(it, page.token()))
                         .toList();
         var before = Objects.requireNonNullElse(page.watched(), List.<String>of());
-        // Only a page's first request bypasses the throttle, so that clients cannot abuse it.
+        // Only a client's first request bypasses the throttle, so that clients cannot abuse it.
         boolean isAtOnce = page.watched() == null && load.admits(Priority.WATCHING);
         page.watch(paths);
         for (var path : before) {
@@ -120,7 +120,7 @@ class SubscriptionPublisher {
         ticking.dispose();
     }
 
-    /// The pages that watch one path.
+    /// The clients that watch one path.
     private final class Watch {
 
         private final String path;
@@ -128,7 +128,7 @@ class SubscriptionPublisher {
         private final AtomicBoolean isReading = new AtomicBoolean();
         private volatile boolean isUnknown;
 
-        /// The page whose quota the lease is charged to. Both are guarded by the map's `compute`
+        /// The client whose quota the lease is charged to. Both are guarded by the map's `compute`
         /// for this path.
         private PageConnection holder;
 
@@ -145,8 +145,8 @@ class SubscriptionPublisher {
             return this;
         }
 
-        /// Removes the pages. If one was the holder, another page takes over. Returns null if no
-        /// page can, which ends this watch; a frame without a body then makes the remaining pages
+        /// Removes the clients. If one was the holder, another client takes over. Returns null if no
+        /// client can, which ends this watch; a frame without a body then makes the remaining clients
         /// poll.
         @Nullable Watch without(List<PageConnection> leaving) {
             leaving.forEach(broadcast::remove);
@@ -166,8 +166,8 @@ class SubscriptionPublisher {
             return null;
         }
 
-        /// Removes the pages that may no longer read this path. The frame without a body makes them
-        /// poll, and the gateway's refusal then tells them what to do.
+        /// Removes the clients that may no longer read this path. The frame without a body makes them
+        /// poll, and they then receive the gateway's error response.
         private void dismissBarred() {
             var readers = cache.readersOf(path);
             if (readers.size() == AccessLevel.values().length) {
@@ -200,13 +200,13 @@ class SubscriptionPublisher {
             dismissBarred();
             read();
             broadcast.tick(mayHurry);
-            // A path that is not found is no longer read once all its pages have been told so.
+            // A path that is not found is no longer read once all its clients have been notified.
             if (isUnknown && broadcast.isDelivered()) {
                 end();
             }
         }
 
-        /// If the service does not respond, pages keep the last state and the next tick retries.
+        /// If the service does not respond, clients keep the last state and the next tick retries.
         private void read() {
             var reader = broadcast.pages().stream().findAny();
             if (reader.isPresent() && isReading.compareAndSet(false, true)) {
@@ -222,7 +222,7 @@ class SubscriptionPublisher {
         }
 
         /// Publishes the response as the latest state. A 404 becomes a frame without a body, which
-        /// makes the page fetch the error itself. Other errors are ignored.
+        /// makes the client fetch the error itself. Other errors are ignored.
         private void take(ServiceClient.Response answer) {
             if (answer.isOk()) {
                 isUnknown = false;

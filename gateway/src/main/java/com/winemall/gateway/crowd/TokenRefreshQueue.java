@@ -127,7 +127,7 @@ class TokenRefreshQueue {
 
     private void answer(List<Waiting> batch, ServiceClient.Response response) {
         if (!response.isOk()) {
-            throw new IllegalStateException(USERS + " answered " + response.status());
+            throw new IllegalStateException(USERS + " returned status " + response.status());
         }
         var replies = json.readValue(response.body(), Reply[].class);
         if (replies.length != batch.size()) {

@@ -79,7 +79,7 @@ class TokenRefreshRoute implements DirectRoute {
         }
         var token = exchange.cookie(exchange.isHttps() ? "__Secure-refresh" : "refresh");
         if (token == null || !TOKEN.matcher(token).matches()) {
-            // user-service refuses the routed request, and clears the cookies.
+            // user-service rejects the routed request, and clears the cookies.
             return exchange.passOn();
         }
         long start = System.nanoTime();

@@ -19,7 +19,7 @@ import reactor.netty.Connection;
 import reactor.netty.http.server.WebsocketServerSpec;
 import reactor.netty.http.websocket.WebsocketInbound;
 
-/// Accepts the WebSocket of a page. The page then belongs to [PageConnectionRegistry], and
+/// Accepts WebSockets. Each connection then belongs to [PageConnectionRegistry], and
 /// [PageFrameHandler] reads its frames.
 @Component
 class WebSocketRoute implements DirectRoute {
@@ -119,7 +119,7 @@ class WebSocketRoute implements DirectRoute {
                     if (!page.received()) {
                         return;
                     }
-                    // Pings are answered here, so that the page's limits apply to them, too.
+                    // Pongs are sent here, so that the connection's limits apply to pings, too.
                     if (frame instanceof PingWebSocketFrame) {
                         page.write(new PongWebSocketFrame(frame.content().copy()));
                     } else if (frame instanceof TextWebSocketFrame text) {

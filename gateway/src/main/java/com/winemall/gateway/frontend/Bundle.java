@@ -24,7 +24,7 @@ import org.springframework.web.util.HtmlUtils;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The single-page apps built by the `pages` module: the storefront, the console and the page that
+/// The single-page apps built by the `frontend` module: the storefront, the console and the page that
 /// hosts a payment provider's window.
 final class Bundle {
 

@@ -48,8 +48,7 @@ class CatalogueClient {
         return one("/api/sales/", id);
     }
 
-    /// Returns the story of a release. A page can do without one, so an allocation and a failure
-    /// both give a story without fields.
+    /// Returns the story of a release. A page can do without one, so an allocation and a failure both return a story without fields.
     Mono<JsonNode> story(String releaseId) {
         return parsed(cache.getRecent("/api/sales/" + releaseId + "/story", null))
                 .onErrorComplete()

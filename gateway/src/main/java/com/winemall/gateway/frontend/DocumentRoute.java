@@ -27,7 +27,7 @@ class DocumentRoute implements DirectRoute {
     private static final Pattern ID = Pattern.compile("[\\w.-]+");
     private static final Pattern LANGUAGE = Pattern.compile("(?:^|&)lang=([^&]+)");
 
-    /// The pages at which a crowd arrives. All others skip the [WaitingRoom]: checkout, orders, the
+    /// The landing pages of a traffic spike. All others skip the [WaitingRoom]: checkout, orders, the
     /// console, one-time links, and the return from a provider.
     private static final Set<String> LANDING_PAGES =
             Set.of(

@@ -11,7 +11,7 @@ import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
-/// Serves the logo and the picture of a sale, which each visitor of a crowd loads. Errors, and the
+/// Serves the logo and the picture of a sale, which every visitor loads during a spike. Errors, and the
 /// requests that need CORS headers, are left to [ShopController].
 @Component
 class PictureRoute implements DirectRoute {

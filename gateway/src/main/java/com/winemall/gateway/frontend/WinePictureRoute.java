@@ -47,8 +47,7 @@ class WinePictureRoute {
                 heads.isOpenToAll()
                         ? catalogue.wine(request.pathVariable("id")).map(HtmlHeadFactory::picture)
                         : Mono.<String>empty();
-        // CatalogueClient has logged the cause of an error. No cache may keep the substitute for
-        // it.
+        // CatalogueClient has logged the cause of an error. The fallback must not be cached.
         return picture.defaultIfEmpty(HtmlHeadFactory.ANY_BOTTLE)
                 .flatMap(path -> redirectTo(path, FOR_A_WHILE))
                 .onErrorResume(_ -> redirectTo(HtmlHeadFactory.ANY_BOTTLE, CacheControl.noStore()));

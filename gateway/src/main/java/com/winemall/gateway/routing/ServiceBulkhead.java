@@ -34,7 +34,7 @@ public class ServiceBulkhead {
     private static final int WAITING_MAX = 5_000;
 
     /// Together with the longest timeout of a queued request, this is less than the time after
-    /// which proxies usually give up.
+    /// which proxies usually time out.
     private static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
     /// Queueing of these requests slows the admission of new visitors. Logins and downloads are

@@ -27,12 +27,12 @@ public enum TimeoutProfile {
     ENTRY(Duration.ofSeconds(15)),
     /// Batched token refreshes.
     TOKEN_REFRESH(Duration.ofSeconds(15)),
-    /// Requests with `Prefer: wait`. The seconds that the client asks for are added to the timeout.
+    /// Requests with `Prefer: wait`. The seconds that the client requests are added to the timeout.
     WAITING(Duration.ofSeconds(5)),
     /// Operator requests that fan out to several services.
     OPERATIONS(Duration.ofSeconds(15)),
     AUDIT(Duration.ofSeconds(55)),
-    /// Unbounded exports, streamed at the client's pace, and bulk imports and edits of wines.
+    /// Unbounded exports, streamed as fast as the client reads, and bulk imports and edits of wines.
     EXPORT(Duration.ofMinutes(10)),
     /// The public logs of sales. The list of a large ballot takes minutes on a phone, so these
     /// downloads wait in a queue of their own.

@@ -85,7 +85,7 @@ public final class NettyExchange {
     }
 
     /// Returns the path for matching it with a pattern. A path with a malformed escape matches only
-    /// as `/`; Spring refuses such a request before it looks for a route.
+    /// as `/`; Spring rejects such a request before it looks for a route.
     public PathContainer parsedPath() {
         try {
             return PathContainer.parsePath(path);
@@ -115,7 +115,7 @@ public final class NettyExchange {
         return cookies == null ? null : cookies.getFirst().value();
     }
 
-    /// Returns the scheme, host and port that the client has called, in the form of `Origin`.
+    /// Returns the scheme, host and port that the client has requested, in the form of `Origin`.
     public String origin() {
         return origin;
     }
@@ -139,7 +139,7 @@ public final class NettyExchange {
     }
 
     /// Adds an action that runs just before the response begins, whichever route writes it. If the
-    /// action throws [QuotaExceededException], the request is refused instead.
+    /// action throws [QuotaExceededException], the request is rejected instead.
     ///
     /// @param action the callback, which receives the number of body bytes buffered until the
     ///   client reads them; zero for a streamed service response

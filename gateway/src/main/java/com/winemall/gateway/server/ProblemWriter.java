@@ -63,7 +63,7 @@ public class ProblemWriter {
         return document(problem, detail, path);
     }
 
-    /// Reports to the [RefusalLog] that a service has refused a client's credentials in a batch.
+    /// Reports to the [RefusalLog] that a service has rejected a client's credentials in a batch.
     public void refusedInBatch(String path, InetAddress client) {
         refusals.answered(GatewayProblem.UNAUTHENTICATED, path, client);
     }

@@ -39,14 +39,14 @@ public final class Quota {
         this.sharesUsedUp = refusals(name, "share", meters);
         this.totalsUsedUp = refusals(name, "total", meters);
         Gauge.builder("winemall.quota.used", used, it -> (double) it.get() / total)
-                .description("The part of a quota that visitors hold, from 0 to 1")
+                .description("Quota utilisation, from 0 to 1")
                 .tag("quota", name)
                 .register(meters);
     }
 
     private static Counter refusals(String name, String limit, MeterRegistry meters) {
         return Counter.builder("winemall.quota.refused")
-                .description("How often a client has asked for more than a quota had left for it")
+                .description("Requests that were rejected because a quota was exhausted")
                 .tags("quota", name, "limit", limit)
                 .register(meters);
     }

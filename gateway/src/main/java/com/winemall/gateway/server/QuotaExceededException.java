@@ -6,7 +6,7 @@ public final class QuotaExceededException extends RuntimeException {
     private final boolean isOwnShare;
 
     QuotaExceededException(boolean isOwnShare) {
-        super(isOwnShare ? "the share is used up" : "the total is used up", null, false, false);
+        super(isOwnShare ? "client quota exceeded" : "total quota exceeded", null, false, false);
         this.isOwnShare = isOwnShare;
     }
 

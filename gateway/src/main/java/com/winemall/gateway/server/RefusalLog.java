@@ -29,7 +29,7 @@ final class RefusalLog {
                     GatewayProblem.FORBIDDEN,
                     GatewayProblem.TOO_MANY_REQUESTS);
 
-    /// The rest of a path may contain an email address or a coupon code.
+    /// The rest of a path may contain an email address or a promo code.
     private static final Pattern AREA = Pattern.compile("(/api)?/[a-z-]{1,30}(?=/|$)");
 
     private final InstantSource clock;
@@ -54,11 +54,11 @@ final class RefusalLog {
                     .addKeyValue("call", (area.lookingAt() ? area.group() : "") + "/**")
                     .addKeyValue("code", problem)
                     .addKeyValue("omitted", omittedBefore.getAsLong())
-                    .log("request refused");
+                    .log("request rejected");
         }
     }
 
-    /// Returns how many refusals were omitted since the last line, or empty if this one is omitted,
+    /// Returns how many rejections were omitted since the last line, or empty if this one is omitted,
     /// too.
     private synchronized OptionalLong takeLine(String network) {
         long now = TimeUnit.MILLISECONDS.toMinutes(clock.millis());

@@ -68,7 +68,7 @@ public class RequestTracingFilter implements WebFilter, WebHttpHandlerBuilderCus
                 .start();
     }
 
-    /// Returns the id that a request has until it gets a span, which a direct or refused request
+    /// Returns the id that a request has until it gets a span, which a direct or rejected request
     /// never does. It is the id of the client's trace, if the client has sent one.
     String traceIdOf(HttpHeaders headers) {
         if (!headers.containsHeader("traceparent")) {

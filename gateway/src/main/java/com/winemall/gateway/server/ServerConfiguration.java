@@ -33,7 +33,7 @@ public class ServerConfiguration {
 
     /// With epoll, Netty 4.2 accepts only one connection in each round of an event loop, because it
     /// concludes from the number of bytes read that no others wait. On busy processors, thousands
-    /// would then wait in the kernel, where the gateway cannot tell a payment from a page load.
+    /// would then wait in the kernel, where the gateway cannot distinguish a payment from a page load.
     @Bean
     NettyServerCustomizer promptAccepting() {
         var accepting = new ServerChannelRecvByteBufAllocator();

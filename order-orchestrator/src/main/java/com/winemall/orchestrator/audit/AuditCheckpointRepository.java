@@ -78,7 +78,7 @@ class AuditCheckpointRepository {
         }
     }
 
-    /// Whether these checks name every order that has to be put on hold.
+    /// Whether these checks identify every order that has to be put on hold.
     static boolean nameAllOrdersInDoubt(List<Check> checks) {
         return checks.stream()
                 .filter(it ->

@@ -54,7 +54,7 @@ class AuditTokenClient {
     /// Returns the `Authorization` header for the thread of one audit, which may last longer than a
     /// token.
     ///
-    /// @throws org.springframework.web.client.RestClientException if user-service gives no token;
+    /// @throws org.springframework.web.client.RestClientException if user-service issues no token;
     ///   the supplier throws it, too
     Supplier<String> refreshing() {
         return new Supplier<>() {

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What one service knows about one order.
+/// One service's data about one order.
 sealed interface Fact {
 
     UUID orderId();
@@ -58,9 +58,8 @@ sealed interface Fact {
     /// The money of a paid order, in minor units.
     ///
     /// @param booked its payment, less the refunds that were made
-    /// @param unbooked the refunds that were granted and have no booking, because they are under
-    ///   way, have failed, or were overtaken by a chargeback
-    /// @param owed what the order's terms ask for the wine that its customer keeps
+    /// @param unbooked the refunds that were granted and have no booking, because they are in progress, have failed, or were overtaken by a chargeback
+    /// @param owed the amount due for the wine that the customer keeps
     record Balance(UUID orderId, long booked, long unbooked, long owed, Instant since)
             implements Fact {}
 

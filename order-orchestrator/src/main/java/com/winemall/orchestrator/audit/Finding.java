@@ -71,7 +71,7 @@ record Finding(
         /// The finding breaks its rule.
         OPEN,
 
-        /// The data is still wrong, and an operator has accepted that.
+        /// The violation persists, and an operator has accepted that.
         ACKNOWLEDGED,
         RESOLVED
     }

@@ -153,7 +153,7 @@ record OrderRule(
                         .formatted(
                                 order.orderId(),
                                 order.status(),
-                                hold == null ? "given back" : hold.state());
+                                hold == null ? "released" : hold.state());
     }
 
     private static @Nullable String committedWithoutPayment(Facts facts) {
@@ -166,7 +166,7 @@ record OrderRule(
                 ? null
                 : facts.orderId()
                         + " is COMMITTED, its order "
-                        + (order == null ? "not known" : order.status());
+                        + (order == null ? "unknown" : order.status());
     }
 
     private static @Nullable String otherUnits(Facts facts) {
@@ -197,7 +197,7 @@ record OrderRule(
                 : "%s is %s, but has no email".formatted(order.orderId(), order.status());
     }
 
-    /// A lost order does not count once its customer has been told that it has ended.
+    /// A lost order does not count once its customer has been notified that it has ended.
     private static @Nullable String emailWithoutOrder(Facts facts) {
         var emails = facts.emails();
         return facts.order() == null

@@ -85,7 +85,7 @@ final class ReadModelAudit {
         return reader.byId(rule.readModel(), FactFilter.of(ids), Items.class, Items::id);
     }
 
-    /// What one service knows about an order, a user, a wine or a sale.
+    /// One service's data about an order, a user, a wine or a sale.
     ///
     /// @param items the items, each an upper-case keyword optionally followed by details
     /// @param since when it last changed, if the service knows that

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.client.RestClientException;
 
-/// Compares sales with the units that product-service keeps for them.
+/// Compares sales with the units that product-service holds for them.
 ///
 /// A sale changes its status before it sends a command, and again after the reply. So the audit
 /// needs no grace period: it only checks sales that are the same before and after the stock is
@@ -53,7 +53,7 @@ final class SaleAudit {
     }
 
     /// The stock may have more units than the sale knows of, because the message that announces
-    /// them may still be on its way.
+    /// them may still be in flight.
     private static boolean agree(Sale sale, @Nullable Units units) {
         var own = units != null && units.productId().equals(sale.productId()) ? units : null;
         return switch (sale.status()) {
@@ -81,7 +81,7 @@ final class SaleAudit {
     }
 
     /// @param available the earmarked units that product-service has reported to the sale
-    /// @param requests how often the sale has asked for units
+    /// @param requests the number of the sale's allotment requests
     record Sale(
             UUID saleId,
             UUID productId,

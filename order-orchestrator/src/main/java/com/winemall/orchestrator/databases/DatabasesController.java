@@ -81,8 +81,7 @@ class DatabasesController {
         return new Databases(databases, unavailable);
     }
 
-    /// Says that what the database has lost is repaired. The shop sells again when no data loss
-    /// that stops it is open.
+    /// Marks a data loss as repaired. Sales resume once no data loss that suspends them is open.
     ///
     /// @param service the name of the service that owns the database
     /// @param id the data loss ID

@@ -109,8 +109,7 @@ class DeadLettersController {
         return new DeadLetterPage(content, PageOf.of(content, paging, total).page(), unavailable);
     }
 
-    /// All letters up to the end of the requested page may come from one service, so each service
-    /// is asked for that many.
+    /// All letters up to the end of the requested page may come from one service, so that many are fetched from each.
     private static List<PageOf<DeadLetterView>> upToTheEndOf(
             Paging paging, Function<Paging, PageOf<DeadLetterView>> service) {
         long wanted = paging.offset() + paging.size();

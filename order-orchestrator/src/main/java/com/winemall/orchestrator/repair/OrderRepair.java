@@ -36,7 +36,7 @@ import org.springframework.stereotype.Component;
 /// resolves all of the order's findings:
 ///
 /// - **Keep** it, if the provider has the payment. Stock, coupon and saga are rolled forward.
-/// - **End** it, unless it has left the shop. Every step is compensated.
+/// - **End** it, unless it has been shipped or picked up. Every step is compensated.
 @Component
 class OrderRepair implements Repair {
 
@@ -162,7 +162,7 @@ class OrderRepair implements Repair {
             return steps;
         }
 
-        /// The stock comes first, because it can still refuse. If a later call fails, the audit
+        /// The stock comes first, because restoring it can still fail. If a later call fails, the audit
         /// finds what is left to do.
         private void keep(KnownOrder order, List<OrderId> displaced) {
             var stock = participants.restoreStock(order, displaced, false);
@@ -279,7 +279,7 @@ class OrderRepair implements Repair {
     }
 
     /// A compensation has to name each wine with a positive quantity, even one that was taken out
-    /// of the order. What it gives back depends on the holds, and not on that quantity.
+    /// of the order. What it releases depends on the holds, and not on that quantity.
     private static OrderPlaced withWholeLines(OrderPlaced order) {
         var lines =
                 order.lines().stream()

@@ -53,7 +53,7 @@ record Participants(ServiceClientFactory clients, String authorization) {
                 .toList();
     }
 
-    /// @param displaced the orders that give up their units for this one
+    /// @param displaced the orders whose units are reassigned to this one
     RestoreStock.Outcome restoreStock(
             KnownOrder order, List<OrderId> displaced, boolean isPreview) {
         var placed = order.placed();

@@ -157,7 +157,7 @@ public final class Decider {
             case StockReleased _, StockReturned _, CouponReturned _ ->
                     transition.compensated(reply);
             case HoldAdjusted _, StockTaken _ ->
-                    throw new IllegalStateException(reply + " answers no step of the saga");
+                    throw new IllegalStateException(reply + " is not a reply to a saga step");
         }
         return transition.changed();
     }
@@ -174,8 +174,7 @@ public final class Decider {
         return transition.changed();
     }
 
-    /// Returns the coupon's discount, or the whole subtotal if the rest would be too little for the
-    /// payment provider to charge. The delivery cost is never waived.
+    /// Returns the coupon's discount, or the whole subtotal if the remainder would be below the payment provider's minimum charge. The delivery cost is never waived.
     private long discount(Saga saga, long ofCoupon) {
         long rest = saga.subtotal() - ofCoupon + saga.deliveryCost();
         return rest < charges.chargeMin() ? saga.subtotal() : ofCoupon;

@@ -30,7 +30,7 @@ public class MessageRecoveryService {
         this.outbox = outbox;
     }
 
-    /// Returns the saga's last outcome if it says that the order can be paid or is cancelled.
+    /// Returns the saga's last outcome if it makes the order payable or cancels it.
     public Optional<OrderOutcome> outcomeWithEmail(OrderId order) {
         return queries.find(order)
                 .map(SagaQueryRepository.Entry::saga)

@@ -36,7 +36,7 @@ class SagaGauges {
                         .register(meters);
         this.stuck =
                 MultiGauge.builder("winemall.sagas.stuck")
-                        .description("sagas that do not proceed, by what they wait for")
+                        .description("stuck sagas, by what they wait for")
                         .register(meters);
         gauges.refresh(GaugePoller.INTERVAL, this::count);
     }

@@ -95,7 +95,7 @@ public class SagaHandler {
                     case REPEATED -> "duplicate message; resending commands and outcomes";
                     case RELAYED -> "message relayed";
                     case STALE -> "stale message ignored";
-                    case REFUSED -> "operator request refused";
+                    case REFUSED -> "operator request rejected";
                 };
         log.atInfo()
                 .addKeyValue("orderId", message.orderId())

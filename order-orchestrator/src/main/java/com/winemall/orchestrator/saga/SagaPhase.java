@@ -4,8 +4,8 @@ package com.winemall.orchestrator.saga;
 public enum SagaPhase {
     /// Open and moving forward, which includes waiting for stock or payment.
     RUNNING,
-    /// Open and undoing its steps.
+    /// Open and compensating its steps.
     COMPENSATING,
-    /// Ended in the last 24 hours, and had at least one step undone.
+    /// Ended in the last 24 hours, and had at least one step compensated.
     COMPENSATED
 }

@@ -72,7 +72,7 @@ public class SagaRepairHandler {
     /// compensated then, because the saga may have lost the record of one that it took.
     ///
     /// The pause lets the caller end the order first. The saga ignores the order's request to
-    /// cancel it, which would otherwise compensate only the steps that it knows of.
+    /// cancel it, which would otherwise compensate only the recorded steps.
     ///
     /// @param seenVersion the version of the last outcome that the order applied
     public void cancelPaused(OrderPlaced order, Cancellation why, long seenVersion, String actor) {

@@ -142,7 +142,7 @@ final class Transition {
     private Step answered(SagaReply reply, Direction direction) {
         var command = Objects.requireNonNull(pending);
         if (command.direction() != direction) {
-            throw new IllegalStateException(reply + " does not answer " + command);
+            throw new IllegalStateException(reply + " is not a reply to " + command);
         }
         log.add(reply, command);
         answered = command.commandId();
@@ -229,7 +229,7 @@ final class Transition {
         log.add(LogEntry.Kind.OUTCOME);
     }
 
-    /// order-service gave the customer more time to pay.
+    /// Applies a payment deadline that order-service has extended.
     void extend(Instant nextPaymentDueAt, Instant heldUntil) {
         var held = Objects.requireNonNull(reservation);
         reservation = new Reservation(held.lines(), heldUntil, held.fromBackorder());
@@ -301,7 +301,7 @@ final class Transition {
         }
     }
 
-    /// Marks a step as needing no compensation, because it was refused or is already compensated.
+    /// Marks a step as needing no compensation, because it was rejected or is already compensated.
     void stepEnded(String step) {
         startedSteps.remove(step);
     }

@@ -122,7 +122,7 @@ final class FakeServices implements AutoCloseable {
         timing = answer;
     }
 
-    /// The data losses that order-service was told are audited.
+    /// The data losses that were reported to order-service as audited.
     List<NoticedDataLoss> audited() {
         return List.copyOf(audited);
     }
@@ -167,7 +167,7 @@ final class FakeServices implements AutoCloseable {
         lists.get("/products/audit/sale-units").put(units.saleId().toString(), units);
     }
 
-    /// The services name these ids, and no others, when they are asked what has changed.
+    /// The services name these ids, and no others, as changed.
     void haveChanged(Collection<UUID> ids) {
         changed.clear();
         changed.addAll(ids);

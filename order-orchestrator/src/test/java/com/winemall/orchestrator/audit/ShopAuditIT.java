@@ -157,7 +157,7 @@ class ShopAuditIT {
                 .doesNotContain(closing.toString());
     }
 
-    /// An event of ten units, and what the stock has for it.
+    /// A sale of ten units, and what the stock has for it.
     private UUID event(String status, @Nullable Integer available, int allotted, int earmarked) {
         var id = UUID.randomUUID();
         services.knows(new SaleAudit.Sale(id, id, status, 10, available, 1));
@@ -230,7 +230,7 @@ class ShopAuditIT {
         clock.advance(GRACE.plusMillis(1));
 
         assertThat(check(PAID_ORDER_HAS_STOCK).detail())
-                .contains(without.orderId() + " is PREPARING, its stock given back")
+                .contains(without.orderId() + " is PREPARING, its stock released")
                 .contains(held.orderId() + " is SHIPPING, its stock HELD")
                 .contains(early.orderId() + " is DELIVERED, its saga at ORDER_COMPLETED");
     }
@@ -258,7 +258,7 @@ class ShopAuditIT {
 
         assertThat(check(COMMITTED_STOCK_IS_PAID).detail())
                 .contains(unpaid.orderId() + " is COMMITTED, its order NOTPAYED")
-                .contains(unknown.orderId() + " is COMMITTED, its order not known");
+                .contains(unknown.orderId() + " is COMMITTED, its order unknown");
     }
 
     @Test

@@ -395,7 +395,7 @@ class DeciderTest {
         assertThat(completed.discount()).isZero();
         assertThat(completed.total()).isEqualTo(60_000);
         assertThat(completed.promoCode()).isEqualTo(order.promoCode());
-        // The refused coupon needs no compensation.
+        // The rejected coupon needs no compensation.
         assertThat(only(event(decision.saga(), cancelRequest(order))))
                 .isInstanceOf(ReleaseStock.class);
     }
@@ -430,7 +430,7 @@ class DeciderTest {
                 .isEqualTo(CancelReason.WAIT_EXPIRED);
     }
 
-    // Refused commands.
+    // Rejected commands.
 
     @Test
     void missing_stock_cancels_the_order_with_its_shortages() {
@@ -660,7 +660,7 @@ class DeciderTest {
         assertThat(only(cancelled)).isInstanceOf(ReturnStock.class);
     }
 
-    /// A payment that was given up may be charged and refunded after the deadline.
+    /// An abandoned payment may be charged and refunded after the deadline.
     @Test
     void a_missed_deadline_counts_even_if_a_refund_arrived_before_it() {
         var order = anOrder();

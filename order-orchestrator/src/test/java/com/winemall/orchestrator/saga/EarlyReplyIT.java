@@ -24,7 +24,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-/// In another shop, a reply arrived before the commit of the row that it answered. The consumer
+/// In another shop, a reply arrived before the commit of the row that it replied to. The consumer
 /// stopped, and 160 orders stayed pending.
 ///
 /// Here, commands are sent after the commit. A reply can still arrive before its saga, for example

@@ -168,7 +168,7 @@ class PlaceOrderIT {
         assertThat(saga(order).isEnded()).isTrue();
     }
 
-    // Refused commands.
+    // Rejected commands.
 
     @Test
     void missing_stock_cancels_the_order_with_its_shortages() {
@@ -339,7 +339,7 @@ class PlaceOrderIT {
         var canceled = mall.awaitOutcome(order, OrderCanceled.class);
         mall.publish(mall.cancelRequest(order));
 
-        // A repeated event repeats the outcome.
+        // A duplicate event republishes the outcome.
         assertThat(mall.awaitOutcomes(2, order, OrderCanceled.class)).containsOnly(canceled);
         assertThat(canceled.reason()).isEqualTo(CancelReason.PROMO_CODE_REJECTED);
         assertThat(kindsOfCommands(order))

@@ -119,7 +119,7 @@ final class SystemFaults {
                                 "ko",
                                 "결제 완료된 주문마다 출고가 확정되었습니다"),
                         "detail",
-                        "018f0000-0000-7000-8000-00007f50d1a6 is PREPARING, its stock given back",
+                        "018f0000-0000-7000-8000-00007f50d1a6 is PREPARING, its stock released",
                         "status",
                         "OPEN",
                         "foundAt",

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 ///
 /// To add one, write a method that takes a [Turn], and list it in [CustomerActions],
 /// [StaffActions], [MoneyActions], [TillActions], [SaleActions] or [CalendarActions]. The method
-/// calls a real rule. If the rule agrees, the method tells what happened, and writes it into the
+/// calls a real rule. If the rule agrees, the method logs what happened, and writes it into the
 /// [OrderNotes]. The [MerchantLaws] are checked after each action.
 ///
 /// @param weight how often it is drawn, compared with the others

@@ -94,7 +94,7 @@ final class BallotLaws {
         }
     }
 
-    /// @param sold the units that the till took from the ballot
+    /// @param sold the units that the POS took from the ballot
     /// @param lacking the units that the ballot still lacks after the void
     void tillHasVoided(int sold, int lacking) {
         require(lacking <= 0, "a voided bottle has left the ballot");

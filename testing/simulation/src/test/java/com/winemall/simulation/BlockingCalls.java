@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Runs code that waits for the provider, in simulated time and without threads. A call that has no
-/// answer yet aborts the code; when the answer arrives, the code is run again and gets the recorded
+/// response yet aborts the code; when the response arrives, the code is run again and gets the recorded
 /// results of all earlier calls.
 final class BlockingCalls implements PaymentProvider {
 
@@ -49,7 +49,7 @@ final class BlockingCalls implements PaymentProvider {
         try {
             code.accept(this);
         } catch (Waiting _) {
-            // The answer resumes it.
+            // The response resumes it.
         }
     }
 
@@ -73,7 +73,7 @@ final class BlockingCalls implements PaymentProvider {
             throw new Waiting();
         }
         var answer = results.get(next++);
-        // Only an authorisation tells "not done" from "unknown".
+        // Only an authorisation distinguishes "not done" from "unknown".
         return type.cast(
                 type.isInstance(answer) ? answer : new Unknown(((NotDone) answer).reason()));
     }

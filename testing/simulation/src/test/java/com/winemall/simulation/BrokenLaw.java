@@ -9,7 +9,7 @@ final class BrokenLaw extends RuntimeException {
 
     final String law;
 
-    /// The message without its values. It tells one kind of fault from another.
+    /// The message without its values. It identifies the kind of bug.
     final String pattern;
 
     @SuppressWarnings("AnnotateFormatMethod")

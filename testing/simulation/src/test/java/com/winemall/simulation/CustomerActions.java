@@ -88,7 +88,7 @@ final class CustomerActions {
                 });
     }
 
-    /// Chooses a customer who can order now. A holiday refuses all requests for new orders before
+    /// Chooses a customer who can order now. A holiday rejects all requests for new orders before
     /// they reach a rule.
     static Optional<Customer> shopper(Turn turn) {
         return Optional.of(turn.oneOf(List.of(Customer.values())))

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// A sequence of actions in one [SimulatedShop], played until its end or until a law is broken.
+/// A sequence of actions in one [SimulatedShop], played until its end or until an invariant is broken.
 final class History {
 
     static final List<Action> ACTIONS =
@@ -29,7 +29,7 @@ final class History {
 
     private static final int STEPS = 120;
 
-    /// An action is tried on any order in so many of a hundred cases, because rules have to refuse
+    /// An action is tried on any order in so many of a hundred cases, because rules have to reject
     /// what comes at the wrong time.
     private static final int UNSUITED_PERCENT = 10;
 
@@ -134,7 +134,7 @@ final class History {
         return shop.notes().stream().map(shop::allBookingsOf).toList();
     }
 
-    /// Names the kind of fault that has ended this history. Returns empty if all laws hold.
+    /// Names the kind of bug that has ended this history. Returns empty if all invariants hold.
     Optional<String> fault() {
         return Optional.ofNullable(failure)
                 .map(it ->
@@ -190,7 +190,7 @@ final class History {
         return story.stream().mapToInt(String::length).sum();
     }
 
-    /// Tells what happened, and how the law was broken.
+    /// Describes what happened, and how the invariant was violated.
     String story() {
         var law = failure instanceof BrokenLaw broken ? broken.law : "No rule throws an exception.";
         var instead =

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// What a merchant expects of the shop, whatever customers and staff do. The laws compare the
+/// What a merchant expects of the shop, whatever customers and staff do. The invariants compare the
 /// [OrderNotes] with what can be seen from outside: the bottles in the cellar and in parcels, the
 /// money at the provider, and the calendar.
 final class MerchantLaws {
@@ -89,7 +89,7 @@ final class MerchantLaws {
         this.shop = shop;
     }
 
-    /// Checks the laws that hold at all times.
+    /// Checks the invariants that hold at all times.
     void check() {
         shop.unreadEmails.forEach(this::itsAmountsWereBooked);
         shop.unreadEmails.clear();
@@ -653,7 +653,7 @@ final class MerchantLaws {
         return shop.orders.paidOffline(notes.id) > 0 ? shop.cost(notes) : 0;
     }
 
-    // 10. The till takes the bottle with the weakest claim, and no order counts on a bottle that is
+    // 10. The POS takes the bottle with the weakest claim, and no order counts on a bottle that is
     // gone.
 
     private void eachOrderHasItsBottles(Bottles inStore, Bottles spare) {

@@ -277,7 +277,7 @@ final class SaleWorld {
     }
 
     private void tick() {
-        // The merchant repeats the request if order-service has died before its commit.
+        // The merchant retries the request if order-service has died before its commit.
         // Unlike the real tables, these have the sale before then, so one wine may have moved on.
         if (sale.offer().items().stream().anyMatch(SaleWorld::isUnscheduled)) {
             network.act(() ->
@@ -378,7 +378,7 @@ final class SaleWorld {
         }
         soldAtPos.merge(wine, units, Integer::sum);
         var following = stock.sellAtPos(wine, units);
-        // Staff write bottles off before the sale has heard of the till.
+        // Staff write bottles off before the sale has received the POS sale.
         return random.nextInt(3) == 0
                 ? following.and(sale.change(item, it -> writeOff(it, 1 + random.nextInt(2))))
                 : following;
@@ -552,7 +552,7 @@ final class SaleWorld {
     }
 
     private void changed(Order order) {
-        // A sale can place an order before it hears that the till has sold its units.
+        // A sale can place an order before it learns that the POS has sold its units.
         require(
                 order.lines().stream().anyMatch(it -> everAtPos(it.productId()) > 0)
                         || order.saleId() == null
@@ -603,7 +603,7 @@ final class SaleWorld {
                 "the wines end at different times");
     }
 
-    /// A sale may hear of a void before it hears of the sale at the till.
+    /// A sale may receive a void before the POS sale that it voids.
     private int everAtPos(ProductId wine) {
         return soldAtPos.getOrDefault(wine, 0) + voided.getOrDefault(wine, 0);
     }
@@ -623,7 +623,7 @@ final class SaleWorld {
 
     private void nothingIsPromisedTwice(SimulatedItem item) {
         var current = item.current();
-        // A write-off whose units the till has taken is booked when its command arrives.
+        // A write-off whose units the POS has taken is booked when its command arrives.
         int crossed =
                 Math.min(
                         writtenOff.getOrDefault(item.wine(), 0) - stock.writtenOffBy(item.id()),
@@ -648,7 +648,7 @@ final class SaleWorld {
             isRequestOpen |= granted < share.requested() && !hasLapsed(item, customer);
         }
         int quantity = current.plan().quantity();
-        // The orders whose units the till has sold count until they have ended.
+        // The orders whose units the POS has sold count until they have ended.
         require(
                 item.unitsInOrders() <= quantity + current.shrinkage().taken(),
                 item.unitsInOrders() + " units are ordered");

@@ -76,7 +76,7 @@ final class SimulatedOrchestrator implements SimulatedService {
             if (message instanceof OrderPlaced order) {
                 commit(decider.start(order, now())).forEach(sent -> following.then(to(sent), sent));
             }
-            // Treated as lost: the sender repeats it.
+            // Treated as lost: the sender retries it.
             return following;
         }
         decide(saga, sagaMessage).forEach(sent -> following.then(to(sent), sent));

@@ -187,7 +187,7 @@ final class SimulatedOrders implements SimulatedService {
         return touched.contains(id);
     }
 
-    /// Returns whether product-service has refused the order's last extension.
+    /// Returns whether product-service has rejected the order's last extension.
     boolean hasLostItsHold(OrderId id) {
         return extensions.containsKey(id)
                 && extensions.get(id).status() == PaymentExtension.Status.REFUSED;
@@ -221,7 +221,7 @@ final class SimulatedOrders implements SimulatedService {
             case OrderOutcome outcome -> change(outcome.orderId(), it -> it.apply(outcome));
             case ExtensionReply reply ->
                     change(reply.orderId(), it -> it.extension().answered(reply));
-            // The event of a World is only an allotment, without a sale that could shrink.
+            // A World has only an allotment, without a sale that could shrink.
             case AllotmentReply.AllotmentTaken _ -> Following.nothing();
             case ShortageChanged report -> shortageChanged(report);
             default -> throw new Violation("order-service got " + message);
@@ -254,7 +254,7 @@ final class SimulatedOrders implements SimulatedService {
                 .calling(() -> started.forEach(payment -> call(payment, PaymentSteps::pay)));
     }
 
-    /// A webhook, which the provider sends until it is answered as settled.
+    /// A webhook, which the provider sends until it is acknowledged.
     void report(OrderId id, Runnable settled) {
         var charge = new Charge(id, orders.get(id).total(), 1, null);
         BlockingCalls.run(
@@ -344,7 +344,7 @@ final class SimulatedOrders implements SimulatedService {
         return dueAt != null && !dueAt.isAfter(now);
     }
 
-    /// order-service may crash between the calls and the transaction that stores their answer.
+    /// order-service may crash between the calls and the transaction that stores their response.
     private void call(Payment payment, BiFunction<PaymentSteps, Payment, Answer> step) {
         BlockingCalls.run(
                 provider,

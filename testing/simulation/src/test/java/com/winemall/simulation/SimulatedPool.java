@@ -64,7 +64,7 @@ final class SimulatedPool implements ReleasePoolService {
             var release = sale.current();
             var units = notStored.remove(customer);
             if (units.keySet().stream().anyMatch(it -> taken(it) + units.get(it) > quantity(it))) {
-                // The pool has shrunk meanwhile, so PostgreSQL refuses the admission.
+                // The pool has shrunk meanwhile, so PostgreSQL rejects the admission.
                 return Following.nothing();
             }
             var lines =

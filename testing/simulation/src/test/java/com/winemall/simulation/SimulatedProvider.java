@@ -76,7 +76,7 @@ final class SimulatedProvider {
         silent = true;
     }
 
-    /// The caller gets one answer: that of the request, [NotDone] or [Unknown].
+    /// The caller gets one response: that of the request, [NotDone] or [Unknown].
     ///
     /// @param delay the provider's added latency
     void ask(Duration delay, Supplier<Object> request, Consumer<Object> heard) {

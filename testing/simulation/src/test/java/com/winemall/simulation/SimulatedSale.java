@@ -170,7 +170,7 @@ final class SimulatedSale implements SimulatedService {
         return commit(offer);
     }
 
-    /// As `RunSaleHandler`, which rolls back after a refusal.
+    /// As `RunSaleHandler`, which rolls back after a rejection.
     Following command(Function<OfferRules, Optional<SaleRefusal>> rule) {
         var offer = new LockedOffer(offer(), this::item, context());
         return rule.apply(offer.rules()).isPresent() ? Following.nothing() : commit(offer);

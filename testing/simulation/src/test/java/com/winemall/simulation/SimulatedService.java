@@ -35,7 +35,7 @@ interface SimulatedService {
             return this;
         }
 
-        /// HTTP calls that only a sweeper repeats.
+        /// HTTP calls that only a sweeper retries.
         Following calling(Runnable call) {
             calls.add(call);
             return this;

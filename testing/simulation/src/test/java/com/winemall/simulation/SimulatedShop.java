@@ -296,7 +296,7 @@ final class SimulatedShop {
                 .minus(keptBy(it -> it.status().hasLeft()));
     }
 
-    /// Returns the units that a count is compared with. It asks the orders, as
+    /// Returns the units that a count is compared with. It queries the orders, as
     /// `DepartureLookupController` does.
     int inBooks(Wine wine) {
         List<Departure> departures = new ArrayList<>();
@@ -403,7 +403,7 @@ final class SimulatedShop {
         return order.awaitsPayment() && !order.offline().isReopened();
     }
 
-    /// Passes product-service's replies on to the order or the sale that has asked.
+    /// Passes product-service's replies on to the order or the sale that sent the command.
     private final class OrderReplies implements SimulatedService {
 
         @Override

@@ -101,7 +101,7 @@ final class SimulatedStock implements SimulatedService {
         return "product-service";
     }
 
-    /// Hears nothing of commands and hand-overs while this runs, and catches up afterwards.
+    /// Receives no commands or handovers while this runs, and catches up afterwards.
     Following lagDuring(Runnable meanwhile) {
         var upToDate = isSent;
         Set<OrderId> inShop = unsent().stream().map(Hold::orderId).collect(Collectors.toSet());
@@ -423,6 +423,6 @@ final class SimulatedStock implements SimulatedService {
 
     private record HoldKey(OrderId order, ProductId wine) {}
 
-    /// @param bought the units that a paid order has taken from the stock and not given back
+    /// @param bought the units that a paid order has taken from the stock and not returned
     private record PaidUnits(int bought, int writtenOff) {}
 }

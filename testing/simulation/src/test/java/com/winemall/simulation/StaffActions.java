@@ -487,7 +487,7 @@ final class StaffActions {
         }
         notes.takenOutByShop = notes.takenOutByShop.plus(bottles.minus(unwanted));
         if (!restock && !turn.order().status().hasLeft()) {
-            // Bottles that the till has sold do not leave a second time when they are written off.
+            // Bottles that the POS has sold do not leave a second time when they are written off.
             turn.shop().supply = turn.shop().supply.plus(bottles.among(turn.laws().lacking()));
         }
         notes.remove(bottles, restock);

@@ -38,7 +38,7 @@ import java.util.function.ObjIntConsumer;
 /// customer. The shop may reject a request or publish it, and the [BallotLaws] accept nothing else.
 /// The [SaleWorld] adds write-offs, sales at the POS, cancellations, and orders from the shelf.
 ///
-/// @param onVoid is told of the units that the till sells and voids
+/// @param onVoid is notified of the units that the POS sells and voids
 record SteeringStaff(
         Random random,
         Network network,
@@ -218,7 +218,7 @@ record SteeringStaff(
                 term == 0 ? Math.max(1, it.quantity() + by) : it.quantity(),
                 it.price(),
                 it.startsAt(),
-                // `BallotForm` refuses an end before the draw.
+                // `BallotForm` rejects an end before the draw.
                 term == 1 && end.isAfter(ballot.drawAt()) ? end : it.endsAt(),
                 it.perCustomer(),
                 it.hasWaitlist(),
@@ -301,7 +301,7 @@ record SteeringStaff(
         return withAny(live, order -> change(order, call));
     }
 
-    /// Tells the laws which wines the call has taken from the order.
+    /// Reports to the invariants which wines the call has taken from the order.
     ///
     /// @param call the action, which receives the order and one of its units
     private Following change(Order before, BiConsumer<LockedOrder, List<OrderLine>> call) {

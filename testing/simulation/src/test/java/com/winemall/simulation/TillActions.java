@@ -49,7 +49,7 @@ final class TillActions {
         return turn.oneOf(turn.notes().ordered.wines());
     }
 
-    /// Follows an action of staff with one at the till, before product-service has heard of the
+    /// Follows an action of staff with one at the POS, before product-service has received the
     /// first.
     private static Action racing(String name, String ofStaff, Consumer<Turn> atTill) {
         var first =
@@ -85,7 +85,7 @@ final class TillActions {
         }
     }
 
-    /// The store keeps its bottles, so the laws demand the stock that there was before the mistake.
+    /// The store keeps its bottles, so the invariants demand the stock that there was before the mistake.
     private static void mistype(Turn turn, Wine wine) {
         var shop = turn.shop();
         int meant = turn.chance(50) ? shop.available(wine) : shop.inStore().count(wine);

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.function.Function;
 
-/// What an [Action] is played with.
+/// The context in which an [Action] runs.
 ///
 /// @param notes the notes on the action's order; null if it has none
-/// @param dice the source of all random choices, so that a turn can be replayed
+/// @param dice the source of all random choices, so that an action can be replayed
 record Turn(
         SimulatedShop shop, MerchantLaws laws, OrderNotes notes, Random dice, List<String> story) {
 
@@ -28,7 +28,7 @@ record Turn(
         return shop.change(notes.id, rule);
     }
 
-    /// Adds a sentence to the story. An action that tells nothing counts as not having happened.
+    /// Adds a sentence to the story. An action that logs nothing counts as not having happened.
     @SuppressWarnings("AnnotateFormatMethod")
     void tell(String sentence, Object... values) {
         story.add("Day " + shop.day() + ": " + String.format(Locale.ROOT, sentence, values));

@@ -647,7 +647,7 @@ final class World {
                 payment == null || payment.status() == PaymentStatus.RETURNED,
                 id,
                 "ended and its payment is " + payment);
-        // An unpaid order can end here while the till ends its saga. Both reasons are true then.
+        // An unpaid order can end here while the POS ends its saga. Both reasons are true then.
         boolean crossedTheTill =
                 told.reasonsOf(id).equals(Set.of(CancelReason.SOLD_AT_POS))
                         && Set.of(CancelReason.CUSTOMER_REQUEST, CancelReason.PAYMENT_TIMEOUT)

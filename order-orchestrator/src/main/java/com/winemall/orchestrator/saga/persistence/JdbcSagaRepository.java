@@ -29,7 +29,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcSagaRepository implements SagaRepository {
 
-    /// An archived saga has a row with nothing but its order's id.
+    /// For an archived saga, the result has only the order ID.
     private static final String LOCK =
             """
             with locked as materialized (
@@ -189,8 +189,7 @@ class JdbcSagaRepository implements SagaRepository {
                 .param("datas", texts(sagas, json::data));
     }
 
-    /// Removes delivery addresses from the messages, because the log is kept after the customer has
-    /// deleted the account.
+    /// Removes delivery addresses from the messages, because the log is retained after an account is deleted.
     @Override
     public void append(List<Logged> entries) {
         if (entries.isEmpty()) {

@@ -50,7 +50,7 @@ class SagaArchiveRepository implements RetentionPolicyProvider {
                 RetentionPolicy.removedBy(SagaArchiveRepository::archive, KEPT_FOR).rarely());
     }
 
-    /// Commands, resends, stale replies and the names and notes of operators are not kept.
+    /// Commands, resends, stale replies and the names and notes of operators are discarded.
     private static int archive(JdbcClient jdbc, Instant before, int max) {
         return jdbc.sql(
                         """

@@ -48,7 +48,7 @@ record LoggedMessage(Class<? extends Message> type) {
         return Topic.nameOf(type);
     }
 
-    /// The service at the other end.
+    /// The service that sent or received the message.
     String service() {
         if (is(StockCommand.class) || is(StockReply.class)) {
             return "product-service";

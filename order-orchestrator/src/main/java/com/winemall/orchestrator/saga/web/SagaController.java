@@ -104,7 +104,7 @@ class SagaController {
                 () -> queries.count(search, now, paging.countLimit()));
     }
 
-    /// What is under way, and how orders ended in the last hour.
+    /// Counts the in-flight sagas, and those that ended in the last hour.
     @Operation(
             summary = "Retrieve saga counts",
             description =
@@ -133,7 +133,7 @@ class SagaController {
         return view(new OrderId(orderId));
     }
 
-    /// What an action would do now.
+    /// Performs a dry run of an action.
     ///
     /// @param orderId the order ID
     /// @param action the action to preview

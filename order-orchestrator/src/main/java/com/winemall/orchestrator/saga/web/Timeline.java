@@ -160,7 +160,7 @@ final class Timeline {
             case StockCommitted _ -> tell(TimelineCode.STOCK_COMMITTED);
             case StockLost _ ->
                     tellCancellation(CancelReason.STOCK_LOST, entry(TimelineCode.STOCK_LOST));
-            // The compensations of two steps may both give stock back, but the timeline shows only
+            // The compensations of two steps may both release stock, but the timeline shows only
             // one entry.
             case StockReleased _, StockReturned _ -> {
                 if (!releaseTold) {
@@ -261,7 +261,7 @@ final class Timeline {
                 wasReady = false;
                 tell(TimelineCode.PICKUP_WITHDRAWN);
             }
-            // The entry about the delivery is taken out, because clients read the last entry of the
+            // The delivery entry is removed, because clients read the last entry of the
             // step as the state of the shipment.
             case DeliveryWithdrawn _ -> {
                 entries.removeIf(it -> it.code() == TimelineCode.DELIVERED);

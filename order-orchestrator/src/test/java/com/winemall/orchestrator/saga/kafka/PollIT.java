@@ -157,7 +157,7 @@ class PollIT {
 
         assertThat(rows(still)).isEqualTo(before);
         assertThat(mall.awaitOutcomes(2, waiting, OrderBackordered.class))
-                .as("it is told its place again")
+                .as("its position is published again")
                 .allSatisfy(told -> assertThat(told.position()).isEqualTo(1));
         for (var order : orders) {
             var told = mall.awaitOutcomes(2, order, OrderCompleted.class);

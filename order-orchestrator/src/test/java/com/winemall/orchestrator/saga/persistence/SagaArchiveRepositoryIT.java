@@ -85,7 +85,7 @@ class SagaArchiveRepositoryIT {
         var timeline = timeline(old);
         var saga = queries.find(old.orderId()).orElseThrow().saga();
 
-        // The polling job changes a saga that is under way whenever the clock advances.
+        // The polling job changes an in-flight saga whenever the clock advances.
         jdbc.sql("update saga set updated_at = updated_at - interval '91 days' where order_id = ?")
                 .param(open.orderId().value())
                 .update();

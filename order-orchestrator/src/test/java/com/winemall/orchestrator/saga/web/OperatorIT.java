@@ -205,7 +205,7 @@ class OperatorIT {
         assertThat(summary.get("minutes")).hasSize(60);
         assertThat(inAll(summary, "/minutes", "outOfStock"))
                 .isEqualTo(inAll(before, "/minutes", "outOfStock") + 1);
-        // The number of open sagas is reused for a while, so an earlier answer may be outdated.
+        // The number of open sagas is reused for a while, so an earlier response may be outdated.
         await().untilAsserted(() -> {
             long open =
                     jdbc.sql("select count(*) from saga where ended_at is null")
