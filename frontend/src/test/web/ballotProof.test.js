@@ -6,7 +6,7 @@ import { h, render } from "preact";
 import { act } from "preact/test-utils";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { user } from "../../main/web/common/user";
-import { keepReceipt, keptReceipt } from "../../main/web/storefront/keptReceipt";
+import { storeReceipt, storedReceipt } from "../../main/web/storefront/storedReceipt";
 import { ContradictedEntry } from "../../main/web/storefront/offer/ContradictedEntry";
 import { BallotProof } from "../../main/web/storefront/release/BallotProof";
 import { BallotVerdict } from "../../main/web/storefront/release/BallotVerdict";
@@ -393,14 +393,14 @@ test.each([
   ],
 ])("the browser keeps the receipt of an entry that the shop has %s", (_, shown, words) => {
   const [receipt] = publish().receipts;
-  keepReceipt("ballot", receipt);
+  storeReceipt("ballot", receipt);
   const page = document.createElement("div");
 
   act(() => render(h(ContradictedEntry, { sale: "ballot", shown }), page));
 
   expect(page.querySelector(".danger").textContent).toContain(words);
-  expect(keptReceipt("ballot")).toBe(receipt);
+  expect(storedReceipt("ballot")).toBe(receipt);
   act(() => [...page.querySelectorAll("button")].at(-1).click());
   expect(page.textContent).toBe("");
-  expect(keptReceipt("ballot")).toBe(shown);
+  expect(storedReceipt("ballot")).toBe(shown);
 });

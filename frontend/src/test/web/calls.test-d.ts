@@ -10,14 +10,14 @@ declare const id: string;
 const order = apiPath("/api/orders/{id}", { id });
 const deadline = apiPath("/api/orders/{id}/deadline", { id });
 
-export async function answers() {
+export async function responses() {
   expectTypeOf(await get(order)).toEqualTypeOf<Order>();
   expectTypeOf(await call("PUT", deadline, { body: { until: "" } })).toEqualTypeOf<Order>();
   expectTypeOf(await postOnce("/api/orders", { lines: [] })).toEqualTypeOf<Order>();
   expectTypeOf(await call("DELETE", "/api/session")).toBeUndefined();
 }
 
-export function useWrongPaths() {
+export function useInvalidPaths() {
   expectTypeOf(useLoaded(order).data).toEqualTypeOf<Order | undefined>();
   // @ts-expect-error The API has no such path.
   useLoaded("/api/wines");
@@ -31,7 +31,7 @@ export function useWrongPaths() {
   void call("DELETE", order);
 }
 
-export async function wrongParameters() {
+export async function invalidParameters() {
   // @ts-expect-error The id is missing.
   apiPath("/api/orders/{id}", {});
   // @ts-expect-error The query is required.
@@ -42,7 +42,7 @@ export async function wrongParameters() {
   apiPath("/api/orders", { size: 1, ...entered(new URLSearchParams(), ["colour"]) });
 }
 
-export async function wrongBodies() {
+export async function invalidBodies() {
   // @ts-expect-error The body is missing.
   await call("PUT", deadline);
   // @ts-expect-error The field has another type.

@@ -1,7 +1,7 @@
 import { IntlMessageFormat } from "intl-messageformat";
 import { describe, expect, test } from "vitest";
 import consoleLanguages from "../../../target/messages/consoleLanguages";
-import ownNames from "../../../target/messages/languages";
+import nativeNames from "../../../target/messages/languages";
 
 const files = import.meta.glob("../../main/web/messages/*/*.json", {
   eager: true,
@@ -107,7 +107,7 @@ test("the console is in English, French and Korean", () => {
   expect(Object.keys(consoleLanguages)).toEqual(expect.arrayContaining(["en", "fr", "ko"]));
 });
 
-describe.each(Object.keys(ownNames))("the messages in %s", (language) => {
+describe.each(Object.keys(nativeNames))("the messages in %s", (language) => {
   const messages = [...written(language)];
   const compiled = messagesIn(modules, `/${language}-(\\w+)\\.ts`);
   const format = (key, given) => {

@@ -29,10 +29,10 @@ test.each([
   "the typed amount %s loses nothing on its way to the API and back",
   async (typed, currencyDigits, minor) => {
     openPage({ currencyDigits });
-    const { amountOf, typedAmount } = await import("../../main/web/console/MoneyField");
+    const { amountOf, amountInput } = await import("../../main/web/console/MoneyField");
 
     expect(amountOf(typed)).toBe(minor);
-    expect(typedAmount(minor)).toBe(typed);
+    expect(amountInput(minor)).toBe(typed);
   },
 );
 

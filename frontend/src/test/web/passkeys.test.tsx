@@ -1,14 +1,14 @@
 import { render } from "preact";
 import { act } from "preact/test-utils";
 import { expect, test, vi } from "vitest";
-import { Refused } from "../../main/web/common/session";
+import { RejectedError } from "../../main/web/common/session";
 import { PasskeyButton } from "../../main/web/storefront/account/Passkeys";
 
-const askForPasskey = vi.hoisted(() =>
+const requestPasskey = vi.hoisted(() =>
   vi.fn<(options?: CredentialRequestOptions) => Promise<never>>(),
 );
 vi.mock("../../main/web/common/webAuthn", () => ({
-  askForPasskey,
+  requestPasskey,
   canUsePasskeys: () => true,
 }));
 vi.mock("../../main/web/messages/later", () => ({ passkeyTexts: {} }));
@@ -19,13 +19,13 @@ vi.mock("../../main/web/common/shop", () => ({ shop: { languages: ["en"] } }));
 test("the browser suggests passkeys again after the user has cancelled the button's request", async () => {
   localStorage.setItem("passkey", "used");
   vi.stubGlobal("PublicKeyCredential", { isConditionalMediationAvailable: async () => true });
-  askForPasskey.mockRejectedValue(new Refused({ status: 0, code: "PASSKEY_NOT_USED" }));
+  requestPasskey.mockRejectedValue(new RejectedError({ status: 0, code: "PASSKEY_NOT_USED" }));
   await act(() => render(<PasskeyButton then={null} />, document.body));
 
   document.querySelector("button")!.click();
 
   await expect
-    .poll(() => askForPasskey.mock.calls.map(([options]) => options?.mediation))
+    .poll(() => requestPasskey.mock.calls.map(([options]) => options?.mediation))
     .toEqual(["conditional", undefined, "conditional"]);
   await act(() => render(null, document.body));
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Sale } from "../../main/web/common/api";
-import type { TypedItem, TypedPlan } from "../../main/web/console/release/plan";
+import type { ItemValues, PlanValues } from "../../main/web/console/release/plan";
 import { openPage } from "./page";
 
 const release = {
@@ -27,15 +27,15 @@ const release = {
 
 /** @param ofWines the changes of each wine */
 async function changesAfter(
-  edits: Partial<TypedPlan>,
-  ofWines: Partial<TypedItem> = {},
+  edits: Partial<PlanValues>,
+  ofWines: Partial<ItemValues> = {},
   sale = release,
 ) {
   openPage({ zone: "Asia/Seoul" });
-  const { changesOf, typedPlanOf } = await import("../../main/web/console/release/plan");
-  const typed = typedPlanOf(sale);
-  const items = typed.items.map((it) => ({ ...it, ...ofWines }));
-  return changesOf(sale, { ...typed, items, ...edits });
+  const { changesOf, planValuesOf } = await import("../../main/web/console/release/plan");
+  const formValues = planValuesOf(sale);
+  const items = formValues.items.map((it) => ({ ...it, ...ofWines }));
+  return changesOf(sale, { ...formValues, items, ...edits });
 }
 
 test("only what was changed in a release is sent", async () => {

@@ -36,7 +36,7 @@ class FakeSocket {
 
 const latest = () => sockets.at(-1)!;
 const listener = vi.fn<() => void>();
-const take = vi.fn<() => void>();
+const onPush = vi.fn<() => void>();
 let unwatch: () => void;
 
 function Page() {
@@ -49,7 +49,7 @@ beforeEach(async () => {
   vi.useFakeTimers();
   vi.stubGlobal("WebSocket", FakeSocket);
   vi.spyOn(Math, "random").mockReturnValue(1);
-  unwatch = watch({ path: "/api/holiday", take });
+  unwatch = watch({ path: "/api/holiday", onPush });
   await act(() => render(<Page />, document.body));
   await vi.runAllTimersAsync();
   latest().open();
@@ -91,18 +91,18 @@ test("the page loads what it may have missed, and watches again on the new conne
   latest().open();
   await vi.runAllTimersAsync();
 
-  expect(take).toHaveBeenCalledExactlyOnceWith();
+  expect(onPush).toHaveBeenCalledExactlyOnceWith();
   expect(listener).toHaveBeenCalledExactlyOnceWith(undefined);
   expect(latest().sent).toEqual([{ type: "watch", paths: ["/api/holiday"] }]);
 });
 
 test("an entry stops waiting for its answer as soon as the connection is lost", async () => {
-  const answer = enter({ key: "first" });
+  const response = enter({ key: "first" });
 
   latest().close();
 
   expect(latest().sent).toContainEqual(expect.objectContaining({ type: "enter", key: "first" }));
-  expect(await answer).toBeUndefined();
+  expect(await response).toBeUndefined();
 });
 
 test("a hidden page has no connection until it is shown again", async () => {

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { Away, get, Refused } from "../../main/web/common/session";
+import { UnavailableError, get, RejectedError } from "../../main/web/common/session";
 
 const refresh = vi.fn<(key: string | null) => Response>();
-const answer = (status: number) => new Response("{}", { status, headers: { "Retry-After": "2" } });
+const responseWith = (status: number) => new Response("{}", { status, headers: { "Retry-After": "2" } });
 const REFRESHED = "session=9999999999";
 
 beforeEach(() => {
@@ -12,7 +12,7 @@ beforeEach(() => {
   vi.stubGlobal("fetch", async (path: string, init: RequestInit) =>
     path === "/api/session/refresh"
       ? refresh(new Headers(init.headers).get("Idempotency-Key"))
-      : answer(path === "/api/holiday" || document.cookie.includes(REFRESHED) ? 200 : 401),
+      : responseWith(path === "/api/holiday" || document.cookie.includes(REFRESHED) ? 200 : 401),
   );
 });
 
@@ -21,9 +21,9 @@ afterEach(() => vi.runAllTimersAsync());
 test.each([429, 500, 503])(
   "a refresh that gets %i is an outage only for what needs the login",
   async (status) => {
-    refresh.mockReturnValue(answer(status));
+    refresh.mockReturnValue(responseWith(status));
 
-    await expect(get("/api/users/me")).rejects.toBeInstanceOf(Away);
+    await expect(get("/api/users/me")).rejects.toBeInstanceOf(UnavailableError);
     await expect(get("/api/holiday")).resolves.toEqual({});
     expect(refresh).toHaveBeenCalledOnce();
 
@@ -33,9 +33,9 @@ test.each([429, 500, 503])(
 );
 
 test("a failed refresh is repeated after Retry-After", async () => {
-  refresh.mockReturnValueOnce(answer(503)).mockImplementation(() => {
+  refresh.mockReturnValueOnce(responseWith(503)).mockImplementation(() => {
     document.cookie = REFRESHED;
-    return answer(200);
+    return responseWith(200);
   });
   await get("/api/holiday");
 
@@ -47,7 +47,7 @@ test("a failed refresh is repeated after Retry-After", async () => {
 });
 
 test("retries share an idempotency key, and the next refresh has a new one", async () => {
-  refresh.mockReturnValueOnce(answer(503)).mockReturnValue(answer(200));
+  refresh.mockReturnValueOnce(responseWith(503)).mockReturnValue(responseWith(200));
   await get("/api/holiday");
   await vi.runAllTimersAsync();
   await get("/api/holiday");
@@ -59,7 +59,7 @@ test("retries share an idempotency key, and the next refresh has a new one", asy
 });
 
 test("a login that has ended is no outage", async () => {
-  refresh.mockReturnValue(answer(401));
+  refresh.mockReturnValue(responseWith(401));
 
-  await expect(get("/api/users/me")).rejects.toBeInstanceOf(Refused);
+  await expect(get("/api/users/me")).rejects.toBeInstanceOf(RejectedError);
 });

@@ -94,7 +94,7 @@ test.each([
   ["Europe/Paris", "2027-10-31T02:30", "2027-10-31T00:30", "2027-10-31T02:30"],
 ])("a typed time is right near a change of the clocks: %s %s", async (zone, typed, utc, shown) => {
   openPage({ zone });
-  const { instantOf, minuteOf } = await import("../../main/web/console/typedTime");
+  const { instantOf, minuteOf } = await import("../../main/web/console/timeInput");
 
   expect(instantOf(typed)).toBe(`${utc}:00.000Z`);
   expect(minuteOf(instantOf(typed))).toBe(shown);

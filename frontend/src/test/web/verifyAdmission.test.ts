@@ -41,7 +41,7 @@ async function verdict(claims: object, admissions: object[], lots: object[] = []
 }
 
 test("only the waitlist of another wine may be served behind a later arrival", async () => {
-  const mine = {
+  const ownAdmission = {
     number: 1,
     person: await hash("sale:me"),
     ...wines(0, 2),
@@ -50,10 +50,10 @@ test("only the waitlist of another wine may be served behind a later arrival", a
   };
   const served = { number: 2, person: "other", units: 1, arrivedAt: at(1), admittedAt: at(3) };
 
-  expect(await verdict(mine, [mine, served])).toBe(true);
-  expect(await verdict(mine, [mine, { ...served, ...wines(0, 1) }])).toBe("LOG_CHANGED");
-  expect(await verdict(mine, [mine, { ...served, admittedAt: at(1) }])).toBe("LOG_CHANGED");
-  expect(await verdict(mine, [{ ...mine, ...wines(1, 1) }])).toBe("NOT_IN_LOG");
+  expect(await verdict(ownAdmission, [ownAdmission, served])).toBe(true);
+  expect(await verdict(ownAdmission, [ownAdmission, { ...served, ...wines(0, 1) }])).toBe("LOG_CHANGED");
+  expect(await verdict(ownAdmission, [ownAdmission, { ...served, admittedAt: at(1) }])).toBe("LOG_CHANGED");
+  expect(await verdict(ownAdmission, [{ ...ownAdmission, ...wines(1, 1) }])).toBe("NOT_IN_LOG");
 });
 
 test.each([

@@ -54,12 +54,12 @@ export function AddressFields({ present, isForStaff, isCountryFixed, recipient, 
   }
 
   // If the country is fixed, only that one is offered, because the API would refuse any other.
-  const home = present?.address?.country;
-  const countries = isCountryFixed && home ? [home] : (rules.data?.countries ?? []);
+  const homeCountry = present?.address?.country;
+  const countries = isCountryFixed && homeCountry ? [homeCountry] : (rules.data?.countries ?? []);
   const earlier = (loaded.data ?? []).filter(({ address }) => countries.includes(address.country));
   const chosen = choice ?? (present ? PRESENT : (earlier[0]?.id ?? NEW));
   const used = earlier.find((it) => it.id === chosen);
-  const forget = async () => {
+  const removeAddress = async () => {
     await call("DELETE", apiPath("/api/addresses/{id}", { id: chosen }));
     choose(NEW);
     await loaded.reload();
@@ -83,7 +83,7 @@ export function AddressFields({ present, isForStaff, isCountryFixed, recipient, 
           </select>
           {used && (
             <p class="hint">
-              <button class="link" type="button" onClick={() => void run(forget)}>
+              <button class="link" type="button" onClick={() => void run(removeAddress)}>
                 {text.forget}
               </button>
             </p>
@@ -115,10 +115,10 @@ function Fields({ known: { address, note }, rules, recipient, onInput, forPlace 
       (!rules || rules.countries.includes(shop.country) ? shop.country : rules.countries[0]!),
   );
   const [isAbroad, setAbroad] = useState(country !== shop.country);
-  const [typedCode, setTypedCode] = useState(address?.postalCode ?? "");
+  const [enteredCode, setEnteredCode] = useState(address?.postalCode ?? "");
   const hasCode = !rules?.withoutPostalCode.includes(country);
   const needsCode = hasCode && !rules?.optionalPostalCode.includes(country);
-  const code = hasCode ? typedCode.trim() : "";
+  const code = hasCode ? enteredCode.trim() : "";
   // The first line of a Korean address begins with its town.
   const hasTown = country !== "KR" || (address?.country === "KR" && !!address.town);
   const fields = useRef<HTMLDivElement>(null);
@@ -130,7 +130,7 @@ function Fields({ known: { address, note }, rules, recipient, onInput, forPlace 
     if (isAbroad && country === shop.country) field("country").focus();
   }, [isAbroad]);
   const take = ({ postalCode, line1 }: Api["FoundAddress"]) => {
-    setTypedCode(postalCode);
+    setEnteredCode(postalCode);
     if (hasTown) field("town").value = "";
     field("line1").value = line1;
     field("line2").value = "";
@@ -192,8 +192,8 @@ function Fields({ known: { address, note }, rules, recipient, onInput, forPlace 
           name="postalCode"
           autocomplete="postal-code"
           maxLength={20}
-          value={typedCode}
-          onInput={({ currentTarget }) => setTypedCode(currentTarget.value)}
+          value={enteredCode}
+          onInput={({ currentTarget }) => setEnteredCode(currentTarget.value)}
           required={needsCode}
         />
       )}

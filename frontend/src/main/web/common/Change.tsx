@@ -11,7 +11,7 @@ export type ChangeProps<Name extends string> = {
    * A confirmation to show after the change. Set it if the change is not otherwise visible on the
    * page.
    */
-  done?: string;
+  successMessage?: string;
   isDangerous?: boolean;
   /**
    * Empties the form after a change. Use it where sending the same values again would apply the
@@ -34,7 +34,7 @@ export function Change<Name extends string = string>({
   title,
   state,
   button,
-  done,
+  successMessage,
   isDangerous,
   isOpen = false,
   isCumulative,
@@ -59,7 +59,7 @@ export function Change<Name extends string = string>({
       <form class="stack" onSubmit={submit}>
         {children}
         <Failure of={problem} />
-        <p role="status">{isDone && done}</p>
+        <p role="status">{isDone && successMessage}</p>
         <button class={`button ${isDangerous ? "danger" : ""}`} aria-disabled={isBusy}>
           {button}
         </button>

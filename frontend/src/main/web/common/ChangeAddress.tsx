@@ -23,7 +23,7 @@ export const ChangeAddress = ({ order, reload, isForStaff = false, Form = Change
   <Form
     title={text.change}
     button={messages.fulfilment.save}
-    done={text.changed}
+    successMessage={text.changed}
     action={async ({ note, ...address }: Fields<"note" | keyof Address>) => {
       await call("PUT", apiPath("/api/orders/{id}/address", { id: order.id }), {
         body: { address, note },

@@ -1,7 +1,7 @@
 import type { ComponentProps } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { Field } from "./Field";
-import { refusedFields } from "./session";
+import { invalidFields } from "./session";
 
 type Props = ComponentProps<typeof Field> & {
   /** The end of the field's path in a request, such as `address.phone`. */
@@ -14,19 +14,19 @@ type Props = ComponentProps<typeof Field> & {
  * and shows the advice until it is edited.
  */
 export function CheckedField({ path, advice, ...field }: Props) {
-  const refused = refusedFields.use();
-  const [outdated, setOutdated] = useState(refused);
-  const isWrong = refused !== outdated && refused.some((it) => it.field.endsWith(path));
+  const errors = invalidFields.use();
+  const [outdated, setOutdated] = useState(errors);
+  const isInvalid = errors !== outdated && errors.some((it) => it.field.endsWith(path));
   const element = useRef<HTMLDivElement>(null);
   const id = useId();
   useEffect(() => {
-    if (isWrong && refused[0]!.field.endsWith(path))
+    if (isInvalid && errors[0]!.field.endsWith(path))
       element.current!.querySelector("input")!.focus();
-  }, [refused]);
+  }, [errors]);
   return (
-    <div class="field" ref={element} onInput={() => setOutdated(refused)}>
-      <Field {...field} {...(isWrong && { isWrong, "aria-describedby": id })} />
-      {isWrong && (
+    <div class="field" ref={element} onInput={() => setOutdated(errors)}>
+      <Field {...field} {...(isInvalid && { isInvalid, "aria-describedby": id })} />
+      {isInvalid && (
         <p class="error" id={id}>
           {advice}
         </p>

@@ -10,7 +10,7 @@ type Props<Name extends string> = {
   confirm?: string;
   title: string;
   /** Label of the button that closes the dialog without the action. */
-  keep: string;
+  cancelLabel: string;
   /** Added to the class `button`. */
   class?: string;
   action: (fields: Fields<Name>) => Promise<unknown>;
@@ -27,7 +27,7 @@ export function ConfirmButton<Name extends string = string>({
   label,
   confirm = label,
   title,
-  keep,
+  cancelLabel,
   class: look = "",
   action,
   onToggle,
@@ -64,7 +64,7 @@ export function ConfirmButton<Name extends string = string>({
           <Failure of={problem} />
           <div class="row">
             <button class="button" type="button" onClick={() => dialog.current!.close()}>
-              {keep}
+              {cancelLabel}
             </button>
             <button class="button danger" aria-disabled={isBusy || isBlocked}>
               {confirm}

@@ -10,7 +10,7 @@ import { useLoaded } from "./useLoaded";
 
 const FIRST = 20;
 const MAX = 100;
-const UNTIL_TYPED = 250;
+const DEBOUNCE_MILLIS = 250;
 
 const KINDS = {
   country: "COUNTRY",
@@ -53,7 +53,7 @@ export function FacetChoices({ facet, search, choose }: ChoicesProps) {
             // The form around this field would otherwise search for wines.
             event.stopPropagation();
             clearTimeout(timer.current);
-            timer.current = setTimeout(setFind, UNTIL_TYPED, event.currentTarget.value);
+            timer.current = setTimeout(setFind, DEBOUNCE_MILLIS, event.currentTarget.value);
           }}
           onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
         />

@@ -5,11 +5,11 @@ type Props = Omit<LooseInputHTMLAttributes, "id"> & {
   label: string;
   hint?: string;
   list?: string;
-  isWrong?: boolean;
+  isInvalid?: boolean;
 };
 
 /** An input with its label and hint. */
-export function Field({ label, hint, isWrong = false, ...input }: Props) {
+export function Field({ label, hint, isInvalid = false, ...input }: Props) {
   const id = useId();
   return (
     <div class="field">
@@ -17,7 +17,7 @@ export function Field({ label, hint, isWrong = false, ...input }: Props) {
       <input
         class="input"
         id={id}
-        aria-invalid={isWrong}
+        aria-invalid={isInvalid}
         aria-describedby={hint ? `${id}-hint` : undefined}
         {...(input as InputHTMLAttributes)}
       />

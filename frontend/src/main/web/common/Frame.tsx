@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { messages } from "../messages";
 import { Announcements } from "./announce";
 import { Brand } from "./Brand";
-import { language, languages, ownNames, speak, type Language } from "./language";
+import { language, languages, nativeNames, setLanguage, type Language } from "./language";
 import { LanguageOptions } from "./LanguageOptions";
 import { shop } from "./shop";
 
@@ -48,7 +48,7 @@ export function Frame({ home, menu, end, children, ...choice }: Props) {
 }
 
 function switchTo(next: string) {
-  speak(next);
+  setLanguage(next);
   location.reload();
 }
 
@@ -65,7 +65,7 @@ function LanguageSwitch({ among = languages, shown = language }: Languages) {
     </select>
   ) : (
     <button class="link" type="button" lang={other} onClick={() => switchTo(other)}>
-      {ownNames[other]}
+      {nativeNames[other]}
     </button>
   );
 }

@@ -1,4 +1,4 @@
-import { languages, ownNames, type Language } from "./language";
+import { languages, nativeNames, type Language } from "./language";
 
 type Props = { chosen?: string; among?: Language[] };
 
@@ -7,7 +7,7 @@ export const LanguageOptions = ({ chosen, among = languages }: Props) => (
   <>
     {among.map((it) => (
       <option key={it} value={it} lang={it} selected={it === chosen}>
-        {ownNames[it]}
+        {nativeNames[it]}
       </option>
     ))}
   </>

@@ -13,14 +13,14 @@ export function Pagination({ number, pages, parameter = "page" }: Props) {
     query.set(parameter, String(page));
     return `?${query}`;
   };
-  const shown = [...new Set([0, number - 1, number, number + 1, pages - 1])].filter(
+  const visiblePages = [...new Set([0, number - 1, number, number + 1, pages - 1])].filter(
     (page) => page >= 0 && page < pages,
   );
   return (
     <nav class="pagination" aria-label={messages.shelf.pages}>
-      {shown.map((page, index) => (
+      {visiblePages.map((page, index) => (
         <>
-          {page - shown[index - 1]! > 1 && <i aria-hidden="true">…</i>}
+          {page - visiblePages[index - 1]! > 1 && <i aria-hidden="true">…</i>}
           {page === number ? (
             <span aria-current="page">{page + 1}</span>
           ) : (

@@ -2,7 +2,7 @@ import type { ComponentChildren, ComponentType, RefObject } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { useQuery } from "./router";
 
-const UNTIL_TYPED = 250;
+const DEBOUNCE_MILLIS = 250;
 
 export type WordsProps = { field: RefObject<HTMLInputElement | null> } & Record<
   "class" | "name" | "aria-label" | "placeholder",
@@ -47,7 +47,7 @@ export function SearchForm({ label, hint, first, Words = PlainField, children }:
   };
   const onInput = ({ currentTarget, target }: InputEvent & { currentTarget: HTMLFormElement }) => {
     clearTimeout(timer.current);
-    const wait = target === words.current ? UNTIL_TYPED : 0;
+    const wait = target === words.current ? DEBOUNCE_MILLIS : 0;
     timer.current = setTimeout(() => search(currentTarget), wait);
   };
 

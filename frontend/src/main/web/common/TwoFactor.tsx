@@ -73,8 +73,8 @@ export function TwoFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
       isOpen={isOpen}
       action={async (body: Fields<"code">) => {
         const path = "/api/users/me/two-factor/confirmation";
-        const answer = await call("POST", path, { body });
-        setRecoveryCodes(answer.recoveryCodes);
+        const response = await call("POST", path, { body });
+        setRecoveryCodes(response.recoveryCodes);
         setEnrolment(undefined);
         await refresh();
         onConfirmed?.();

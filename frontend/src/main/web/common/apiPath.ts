@@ -15,9 +15,9 @@ export type ApiPath<T extends Template> = string & { readonly template: T };
  * Fills in the placeholders of a template. The other parameters become the query, in the given
  * order, unless they are undefined.
  */
-export function apiPath<T extends Template, const Given extends ParametersOf<T>>(
+export function apiPath<T extends Template, const Actual extends ParametersOf<T>>(
   template: T,
-  parameters: Given & NoOthers<Given, ParametersOf<T>>,
+  parameters: Actual & NoOthers<Actual, ParametersOf<T>>,
 ) {
   let path: string = template;
   const query = new URLSearchParams();
@@ -68,10 +68,10 @@ export type PathFor<M extends Method, T = unknown> =
 
 export type ListPath = PathFor<"GET", PageOf<unknown>>;
 
-export type RowOf<P extends ListPath> = AnswerOf<"GET", P> extends PageOf<infer Row> ? Row : never;
+export type RowOf<P extends ListPath> = ResponseOf<"GET", P> extends PageOf<infer Row> ? Row : never;
 
 /** The JSON of a successful response, or undefined if it has none. */
-export type AnswerOf<M extends Method, P> =
+export type ResponseOf<M extends Method, P> =
   TemplateOf<P> extends keyof Outcomes<M>
     ? Outcomes<M>[TemplateOf<P>]
     : JsonOf<At<At<OperationOf<M, P>, "responses">, 200 | 201 | 202 | 204>>;
@@ -96,12 +96,12 @@ export type ParametersOf<T extends Template> = ([Declared<T, "path">] extends [n
   ([Declared<T, "query">] extends [never] ? unknown : Query<Declared<T, "query">>);
 
 /**
- * Refuses the fields of `Given` that `Known` lacks. By itself, TypeScript does that only for an
+ * Refuses the fields of `Actual` that `Expected` lacks. By itself, TypeScript does that only for an
  * object that is written in place.
  */
-export type NoOthers<Given, Known> = [Given] extends [string | Blob | undefined]
+export type NoOthers<Actual, Expected> = [Actual] extends [string | Blob | undefined]
   ? unknown
-  : Record<Exclude<KeyOf<Given>, KeyOf<Known>>, never>;
+  : Record<Exclude<KeyOf<Actual>, KeyOf<Expected>>, never>;
 
 /** `T` as it may be sent: an optional field may be undefined, because JSON leaves it out. */
 type Sent<T> = { [K in keyof T]: Sent<T[K]> | (undefined extends T[K] ? undefined : never) };
@@ -115,9 +115,9 @@ type TemplateOf<P> = P extends ApiPath<infer T> ? T : P;
 
 type OperationOf<M extends Method, P> = At<At<paths, TemplateOf<P>>, Lowercase<M>>;
 
-type TemplateFor<M extends Method, Answer> = {
+type TemplateFor<M extends Method, Result> = {
   [T in Template]: Lowercase<M> extends keyof paths[T]
-    ? AnswerOf<M, T> extends Answer
+    ? ResponseOf<M, T> extends Result
       ? T
       : never
     : never;

@@ -478,12 +478,12 @@ const WIDTHS: [letters: RegExp, width: number][] = [
 ];
 
 /** Caches the widths, because [fit] asks for the same letters thousands of times. */
-const known: Record<string, number> = {};
+const widthCache: Record<string, number> = {};
 
 function widthOf(words: string, spacing: number) {
   let width = 0;
   for (const letter of words) {
-    width += spacing + (known[letter] ??= WIDTHS.find(([which]) => which.test(letter))![1]);
+    width += spacing + (widthCache[letter] ??= WIDTHS.find(([which]) => which.test(letter))![1]);
   }
   return width;
 }

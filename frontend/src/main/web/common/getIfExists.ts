@@ -1,9 +1,9 @@
 import type { PathFor } from "./apiPath";
-import { get, Refused } from "./session";
+import { get, RejectedError } from "./session";
 
 /** Like [get], but returns undefined if the API answers 404. */
 export const getIfExists = <P extends PathFor<"GET">>(path: P) =>
   get(path).catch((error: unknown) => {
-    if (error instanceof Refused && error.problem.status === 404) return undefined;
+    if (error instanceof RejectedError && error.problem.status === 404) return undefined;
     throw error;
   });

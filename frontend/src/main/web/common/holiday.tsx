@@ -6,14 +6,14 @@ import { createStore } from "./store";
 import { useLoaded } from "./useLoaded";
 import { useEffect } from "preact/hooks";
 
-const PACE = 60_000;
+const POLL_MILLIS = 60_000;
 
 /** The shop's present or next holidays. */
 export const holidays = createStore<Api["HolidayView"] | undefined>(undefined);
 
 /** Loads [holidays] once for each document. */
 export function useHolidays() {
-  const { data } = useLoaded("/api/holiday", (it) => it.holiday && PACE, true);
+  const { data } = useLoaded("/api/holiday", (it) => it.holiday && POLL_MILLIS, true);
   useEffect(() => holidays.set(data), [data]);
 }
 

@@ -4,8 +4,8 @@ export const freshKey = () =>
 
 /** Returns the same key in all tabs, until the content changes or `name` leaves `localStorage`. */
 export function storedKey(name: string, content: string) {
-  const [keptContent, keptKey] = JSON.parse(localStorage.getItem(name) ?? "[]") as string[];
-  const key = keptKey && keptContent === content ? keptKey : freshKey();
+  const [storedContent, existingKey] = JSON.parse(localStorage.getItem(name) ?? "[]") as string[];
+  const key = existingKey && storedContent === content ? existingKey : freshKey();
   localStorage.setItem(name, JSON.stringify([content, key]));
   return key;
 }

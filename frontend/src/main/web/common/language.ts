@@ -1,9 +1,9 @@
-import ownNames from "../../../../target/messages/languages";
+import nativeNames from "../../../../target/messages/languages";
 import type { Api } from "./api";
 import { shop } from "./shop";
 
 /** The name of a directory in `messages`. */
-export type Language = keyof typeof ownNames;
+export type Language = keyof typeof nativeNames;
 
 /** The languages that the shop offers, the main one first. */
 export const languages = shop.languages as Language[];
@@ -12,18 +12,18 @@ export const languages = shop.languages as Language[];
 export const translations = languages.filter((it) => it !== "en");
 
 /** The name of each language in that language. */
-export { ownNames };
+export { nativeNames };
 
 export const isLanguageChosen = () => localStorage.getItem("language") !== null;
 
-const wanted = [
+const preferred = [
   localStorage.getItem("language"),
   new URLSearchParams(location.search).get("lang"),
   navigator.language,
   navigator.language.split("-")[0],
   "en",
 ] as Language[];
-export const language = wanted.find((it) => languages.includes(it)) ?? languages[0]!;
+export const language = preferred.find((it) => languages.includes(it)) ?? languages[0]!;
 
 document.documentElement.lang = language;
 
@@ -31,7 +31,7 @@ document.documentElement.lang = language;
 export const locale = language as Api["Profile"]["locale"];
 
 /** Chooses the language. The choice takes effect when the next page is loaded. */
-export const speak = (next: string) => localStorage.setItem("language", next);
+export const setLanguage = (next: string) => localStorage.setItem("language", next);
 
 /** A value of the API by language, such as a text of the merchant. */
 export type ByLanguage<T = string> = Partial<Record<Language, T>>;

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { Order } from "./api";
 import { observe } from "./clock";
-import { away, isLoggedIn, refreshIfExpired } from "./session";
+import { outage, isLoggedIn, refreshIfExpired } from "./session";
 
 /** A change of one of the customer's orders, waitlist positions or coupons. */
 type Change = {
@@ -14,11 +14,11 @@ type Change = {
 };
 
 /** The response to an entry that was sent on the connection. */
-type Answer = { status: number; retryAfter?: number; body: unknown };
+type EntryResponse = { status: number; retryAfter?: number; body: unknown };
 
 type Frame =
   | Change
-  | ({ type: "answer"; id: number } & Answer)
+  | ({ type: "answer"; id: number } & EntryResponse)
   | { type: "resource"; path: string; body?: unknown }
   | { type: "watching"; now: number }
   | { type: "resync" };
@@ -30,10 +30,10 @@ type Frame =
 type Listener = (change?: Change) => void;
 
 /**
- * `take` receives each new state of the resource at `path`. It is called without a body when pushes
+ * `onPush` receives each new state of the resource at `path`. It is called without a body when pushes
  * have stopped and the page has to poll again.
  */
-type Watcher = { path: string; take: (body?: unknown) => void };
+type Watcher = { path: string; onPush: (body?: unknown) => void };
 
 const RETRY_MAX = 10_000;
 
@@ -42,11 +42,11 @@ const RETRY_MAX = 10_000;
  * entry is sent as an HTTP request. The timeout has to be long enough for a shop that is merely
  * slow, because HTTP requests from all waiting customers would make it slower still.
  */
-const ANSWER_TIMEOUT = 40_000;
+const RESPONSE_TIMEOUT = 40_000;
 
 const listeners = new Set<Listener>();
 const watchers = new Set<Watcher>();
-const awaited = new Map<number, (answer?: Answer) => void>();
+const pendingEntries = new Map<number, (response?: EntryResponse) => void>();
 let socket: WebSocket | undefined;
 let retries = 0;
 let timer = 0;
@@ -72,11 +72,11 @@ export function useChanges(listener: Listener) {
   const latest = useRef(listener);
   latest.current = listener;
   useEffect(() => {
-    const call: Listener = (change) => latest.current(change);
-    listeners.add(call);
+    const wrapper: Listener = (change) => latest.current(change);
+    listeners.add(wrapper);
     void connect();
     return () => {
-      listeners.delete(call);
+      listeners.delete(wrapper);
       if (listeners.size === 0) disconnect();
     };
   }, []);
@@ -113,39 +113,39 @@ function sendWatched() {
  * @returns undefined if there is no connection, or if it is lost before the answer arrives
  */
 export function enter(request: object) {
-  return new Promise<Answer | undefined>((resolve) => {
+  return new Promise<EntryResponse | undefined>((resolve) => {
     if (!isConnected()) return resolve(undefined);
-    awaited.set(++lastId, resolve);
+    pendingEntries.set(++lastId, resolve);
     send({ type: "enter", id: lastId, ...request });
-    setTimeout(resolve, ANSWER_TIMEOUT);
+    setTimeout(resolve, RESPONSE_TIMEOUT);
   });
 }
 
 const send = (frame: object) => isConnected() && socket!.send(JSON.stringify(frame));
 
-const tell: Listener = (change) => listeners.forEach((listener) => listener(change));
+const notifyListeners: Listener = (change) => listeners.forEach((listener) => listener(change));
 
 function receive(frame: Frame) {
   switch (frame.type) {
     case "answer": {
-      if (frame.status < 500) away.set(false);
+      if (frame.status < 500) outage.set(false);
       const { orderId } = frame.body as { orderId?: string };
       if (frame.status === 201 && orderId) pushedOrders.set(orderId, pushedOrders.get(orderId));
-      return awaited.get(frame.id)?.(frame);
+      return pendingEntries.get(frame.id)?.(frame);
     }
     case "resource":
-      away.set(false);
-      return watchers.forEach(({ path, take }) => path === frame.path && take(frame.body));
+      outage.set(false);
+      return watchers.forEach(({ path, onPush }) => path === frame.path && onPush(frame.body));
     case "watching":
       return observe(frame.now, watchSent, Date.now());
     case "resync":
       pushedOrders.clear();
       // All open pages get this frame at the same moment, so each waits a random time before it
       // reloads its data.
-      return setTimeout(tell, (Math.random() * RETRY_MAX) / 2);
+      return setTimeout(notifyListeners, (Math.random() * RETRY_MAX) / 2);
     default:
       if (frame.order) pushedOrders.set(frame.id, frame.order);
-      return tell(frame);
+      return notifyListeners(frame);
   }
 }
 
@@ -168,7 +168,7 @@ async function connect() {
     // The delay is random, so that the pages do not all reconnect at once after a restart.
     const wait = (0.25 + Math.random() * 0.75) * Math.min(RETRY_MAX, 2000 * 2 ** retries++);
     timer = setTimeout(() => {
-      tell();
+      notifyListeners();
       void connect();
     }, wait);
   };
@@ -181,10 +181,10 @@ function disconnect() {
   // The browser reports an error if a connection is closed before it is open.
   if (closing?.readyState === WebSocket.CONNECTING) closing.onopen = () => closing.close();
   else closing?.close();
-  awaited.forEach((resolve) => resolve());
-  awaited.clear();
+  pendingEntries.forEach((resolve) => resolve());
+  pendingEntries.clear();
   pushedOrders.clear();
-  watchers.forEach(({ take }) => take());
+  watchers.forEach(({ onPush }) => onPush());
 }
 
 /**
@@ -194,7 +194,7 @@ function disconnect() {
 function reconnect() {
   disconnect();
   if (document.hidden) return;
-  tell();
+  notifyListeners();
   void connect();
 }
 

@@ -18,10 +18,10 @@ export const limitOf = ({ tiers, perCustomer }: Sale) =>
  * if that tier is sold out, of a later one.
  */
 export function openingOf({ startsAt, status, tiers = [] }: Sale): string {
-  const mine = ownAmong(tiers);
+  const ownTiers = ownAmong(tiers);
   const isOpen = (tier: (typeof tiers)[number]) =>
     // An operator may have opened the first tier ahead of its time.
     Date.parse(tier.opensAt) <= now() || (tier === tiers[0] && status !== "SCHEDULED");
-  const next = mine.find((tier) => !isOpen(tier));
-  return next && (status === "SOLD_OUT" || !mine.some(isOpen)) ? next.opensAt : startsAt;
+  const next = ownTiers.find((tier) => !isOpen(tier));
+  return next && (status === "SOLD_OUT" || !ownTiers.some(isOpen)) ? next.opensAt : startsAt;
 }

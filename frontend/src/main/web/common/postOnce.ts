@@ -1,13 +1,13 @@
-import type { AnswerOf, BodyOf, NoOthers, PathFor } from "./apiPath";
+import type { ResponseOf, BodyOf, NoOthers, PathFor } from "./apiPath";
 import { storedKey } from "./idempotencyKey";
 import { enter } from "./live";
-import { Away, failureOf, Refused, uncheckedCall, type Problem } from "./session";
+import { UnavailableError, failureOf, RejectedError, uncheckedCall, type Problem } from "./session";
 
 type Post<Extra = never> = <P extends PathFor<"POST">, Body extends BodyOf<"POST", P>>(
   path: P,
   body: Body & NoOthers<Body, BodyOf<"POST", P>>,
   extra?: Extra,
-) => Promise<AnswerOf<"POST", P>>;
+) => Promise<ResponseOf<"POST", P>>;
 
 const ATTEMPTS = 4;
 
@@ -35,14 +35,14 @@ export const payOnce: Post = (path, body) =>
  */
 export const enterOnce: Post<string> = (path, body, ticket) =>
   once(path, body, async (key) => {
-    const answer = await enter({ path, ...(body as object), key, ticket });
+    const response = await enter({ path, ...(body as object), key, ticket });
     // The WebSocket keeps the token with which it was opened. An HTTP request can refresh the
     // token, so 401 and 403 are tried again that way.
-    if (!answer || answer.status === 401 || answer.status === 403) {
+    if (!response || response.status === 401 || response.status === 403) {
       return post(path, body, key, ticket ? { "Queue-Ticket": ticket } : {});
     }
-    if (answer.status < 400) return answer.body;
-    throw failureOf(answer.body as Problem, answer.retryAfter);
+    if (response.status < 400) return response.body;
+    throw failureOf(response.body as Problem, response.retryAfter);
   });
 
 const post = (path: string, body: unknown, key: string, headers: Record<string, string>) =>
@@ -57,26 +57,26 @@ async function once<T>(
   const name = `once:${path}`;
   const key = storedKey(name, JSON.stringify(body));
   try {
-    const answer = await repeatWhileAway(() => send(key), attempts);
+    const response = await retryWhileUnavailable(() => send(key), attempts);
     // The key is kept during a lottery, because repeating the request with it fetches the result.
-    if ((answer as { outcome?: string } | undefined)?.outcome !== "IN_LOTTERY")
+    if ((response as { outcome?: string } | undefined)?.outcome !== "IN_LOTTERY")
       localStorage.removeItem(name);
-    return answer;
+    return response;
   } catch (error) {
-    if (error instanceof Refused) localStorage.removeItem(name);
+    if (error instanceof RejectedError) localStorage.removeItem(name);
     throw error;
   }
 }
 
 /** Repeats a request a few times while it has no answer, and obeys `Retry-After`. */
-export async function repeatWhileAway<T>(send: () => Promise<T>, attempts = ATTEMPTS): Promise<T> {
+export async function retryWhileUnavailable<T>(send: () => Promise<T>, attempts = ATTEMPTS): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await send();
     } catch (error) {
-      if (error instanceof Refused && error.problem.code !== "REQUEST_IN_PROGRESS") throw error;
-      if (attempt === attempts) throw error instanceof Away ? error : new Away();
-      const seconds = Math.max(attempt, (error as Away).retryAfter ?? 0);
+      if (error instanceof RejectedError && error.problem.code !== "REQUEST_IN_PROGRESS") throw error;
+      if (attempt === attempts) throw error instanceof UnavailableError ? error : new UnavailableError();
+      const seconds = Math.max(attempt, (error as UnavailableError).retryAfter ?? 0);
       await new Promise((resolve) => setTimeout(resolve, 1000 * seconds));
     }
   }

@@ -8,7 +8,7 @@ const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigat
 const element = visit?.type === "back_forward" ? null : document.getElementById("answers");
 const page = location.pathname;
 
-let answers: Record<string, unknown> = JSON.parse(element?.textContent ?? "{}");
+let responses: Record<string, unknown> = JSON.parse(element?.textContent ?? "{}");
 
 // The document carries the second in which the gateway wrote it, which gives a first estimate of
 // the server's time. After a cache in front it may be two seconds late, until the first answer of
@@ -23,6 +23,6 @@ if (element) {
  * once the visitor navigates to another page.
  */
 export function preloaded<T>(path = "") {
-  if (location.pathname !== page) answers = {};
-  return answers[path] as T | undefined;
+  if (location.pathname !== page) responses = {};
+  return responses[path] as T | undefined;
 }

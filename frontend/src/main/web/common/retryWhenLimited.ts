@@ -1,4 +1,4 @@
-import { Refused } from "./session";
+import { RejectedError } from "./session";
 
 /** Repeats the request after 429, when its `Retry-After` has passed. */
 export async function retryWhenLimited<T>(action: () => Promise<T>): Promise<T> {
@@ -6,7 +6,7 @@ export async function retryWhenLimited<T>(action: () => Promise<T>): Promise<T> 
     try {
       return await action();
     } catch (error) {
-      if (!(error instanceof Refused && error.problem.status === 429)) throw error;
+      if (!(error instanceof RejectedError && error.problem.status === 429)) throw error;
       const wait = 1000 * (error.problem.retryAfter ?? 1);
       await new Promise((resolve) => setTimeout(resolve, wait));
     }

@@ -1,5 +1,5 @@
 import type { Api } from "./api";
-import type { AnswerOf, BodyOf, Method, NoOthers, PathFor } from "./apiPath";
+import type { ResponseOf, BodyOf, Method, NoOthers, PathFor } from "./apiPath";
 import { observe } from "./clock";
 import { storedKey } from "./idempotencyKey";
 import { createStore } from "./store";
@@ -34,7 +34,7 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
 };
 
 /** The API refused the request. */
-export class Refused extends Error {
+export class RejectedError extends Error {
   constructor(readonly problem: Problem) {
     super(`${problem.status} ${problem.code}`);
   }
@@ -45,7 +45,7 @@ export class Refused extends Error {
 }
 
 /** There was no answer, or the service was unavailable: the same request may succeed later. */
-export class Away extends Error {
+export class UnavailableError extends Error {
   /** @param retryAfter the number of seconds to wait, from the header `Retry-After` */
   constructor(readonly retryAfter?: number) {
     super();
@@ -53,23 +53,23 @@ export class Away extends Error {
 }
 
 /** A payment has to wait for others. It is repeated as after an outage, but the shop is up. */
-export class Busy extends Away {}
+export class BusyError extends UnavailableError {}
 
 /** Returns the problem that a page shows for a failed request. Any other error is thrown again. */
 export function problemOf(error: unknown): Problem {
-  if (error instanceof Refused) return error.problem;
-  if (error instanceof Away) return { status: 0, code: "AWAY" };
+  if (error instanceof RejectedError) return error.problem;
+  if (error instanceof UnavailableError) return { status: 0, code: "UNREACHABLE" };
   throw error;
 }
 
-export const isRefusal = (error: unknown, code: string): error is Refused =>
-  error instanceof Refused && error.problem.code === code;
+export const isRejection = (error: unknown, code: string): error is RejectedError =>
+  error instanceof RejectedError && error.problem.code === code;
 
 /** Whether the shop or the connection was down at the last request. */
-export const away = createStore(false);
+export const outage = createStore(false);
 
 /** The fields that the API named when it last refused a request because of them. */
-export const refusedFields = createStore<NonNullable<Problem["errors"]>>([]);
+export const invalidFields = createStore<NonNullable<Problem["errors"]>>([]);
 
 /** When the access token expires. The tokens themselves are in cookies that scripts cannot read. */
 function expiry(): number | undefined {
@@ -85,7 +85,7 @@ const REFRESH_BACKOFF_SECONDS_MAX = 5;
 const REFRESH_KEY = "once:refresh";
 
 /** Why the last refresh has failed, until the next one may be sent. */
-let refreshFailure: Away | undefined;
+let refreshFailure: UnavailableError | undefined;
 
 /**
  * Gets a new access token with the user's current rights. All tabs share one lock, because a
@@ -95,7 +95,7 @@ let refreshFailure: Away | undefined;
  * retried in the background. The shop may have spent the token, so each retry has the same
  * idempotency key, without which it would count as theft.
  */
-export async function refresh(seen = expiry(), attempt = 1): Promise<Away | undefined> {
+export async function refresh(seen = expiry(), attempt = 1): Promise<UnavailableError | undefined> {
   const refreshOnce = async () => {
     if (seen === undefined || seen !== expiry()) return undefined;
     if (refreshFailure) return refreshFailure;
@@ -109,12 +109,12 @@ export async function refresh(seen = expiry(), attempt = 1): Promise<Away | unde
 
     const backoff = Math.min(attempt, REFRESH_BACKOFF_SECONDS_MAX);
     const seconds = Math.max(backoff, Number(response?.headers.get("Retry-After")) || 0);
-    const repeat = () => {
+    const retry = () => {
       refreshFailure = undefined;
       if (attempt < REFRESH_ATTEMPTS) void refresh(seen, attempt + 1);
     };
-    setTimeout(repeat, 1000 * (seconds + Math.random()));
-    return (refreshFailure = new Away(seconds));
+    setTimeout(retry, 1000 * (seconds + Math.random()));
+    return (refreshFailure = new UnavailableError(seconds));
   };
   // Browsers do not offer the Web Locks API on plain HTTP, except on localhost.
   return navigator.locks?.request("session", refreshOnce) ?? refreshOnce();
@@ -133,13 +133,13 @@ async function send(method: string, path: string, init?: RequestInit): Promise<R
     if (time) observe(time, sent, Date.now());
     return response;
   } catch {
-    away.set(true);
-    throw new Away();
+    outage.set(true);
+    throw new UnavailableError();
   }
 }
 
 /** Asks the user to log in again, and tells whether they have. Only the console has this. */
-export const stepUp: { ask?: () => Promise<boolean> } = {};
+export const stepUp: { prompt?: () => Promise<boolean> } = {};
 
 /** Whether the request needs a recent login (RFC 9470), which a refresh does not give. */
 const needsStepUp = (response: Response) =>
@@ -162,27 +162,27 @@ async function isOutdated(response: Response) {
 /** A text or a file is sent as it is, with its `Content-Type`; everything else as JSON. */
 type Call<Body = unknown> = { body?: Body | undefined; headers?: Record<string, string> };
 
-type Options<Given, Body> = undefined extends Body
-  ? [options?: Call<Given & NoOthers<Given, Body>>]
-  : [options: Call & { body: Given & NoOthers<Given, Body> }];
+type Options<Actual, Body> = undefined extends Body
+  ? [options?: Call<Actual & NoOthers<Actual, Body>>]
+  : [options: Call & { body: Actual & NoOthers<Actual, Body> }];
 
 /** Calls the API. The path decides which methods and bodies compile, and what the answer is. */
 export const call: <M extends Method, P extends PathFor<M>, Body extends BodyOf<M, P>>(
   method: M,
   path: P,
   ...options: Options<Body, BodyOf<M, P>>
-) => Promise<AnswerOf<M, P>> = uncheckedCall;
+) => Promise<ResponseOf<M, P>> = uncheckedCall;
 
 /** Only for functions like [call], whose own signature checks the path and the body. */
 export async function uncheckedCall(method: Method, path: string, options: Call = {}) {
-  const text = await callForText(method, path, options);
+  const text = await requestText(method, path, options);
   return text ? JSON.parse(text) : undefined;
 }
 
-const callForText = async (method: string, path: string, options: Call) =>
-  (await callForFile(method, path, options)).text();
+const requestText = async (method: string, path: string, options: Call) =>
+  (await requestFile(method, path, options)).text();
 
-async function callForFile(method: string, path: string, options: Call): Promise<Blob> {
+async function requestFile(method: string, path: string, options: Call): Promise<Blob> {
   const init = {
     headers: { ...(options.body !== undefined && JSON_BODY), ...options.headers },
     ...(options.body !== undefined && {
@@ -199,15 +199,15 @@ async function callForFile(method: string, path: string, options: Call): Promise
     const failure = await refresh(seen);
     // The user is still logged in, so the refusal must not lead to the sign-in page.
     if (failure) {
-      away.set(true);
+      outage.set(true);
       throw failure;
     }
     response = await send(method, path, init);
   }
-  if (needsStepUp(response) && (await stepUp.ask?.())) response = await send(method, path, init);
+  if (needsStepUp(response) && (await stepUp.prompt?.())) response = await send(method, path, init);
   const body = await response.blob();
   if (response.ok) {
-    away.set(false);
+    outage.set(false);
     return body;
   }
   const isProblem = response.headers.get("Content-Type")?.startsWith("application/problem+json");
@@ -222,13 +222,13 @@ async function callForFile(method: string, path: string, options: Call): Promise
  * the shop.
  */
 export function failureOf(problem: Problem, retryAfter?: number) {
-  if (problem.behindOtherPayments) return new Busy(retryAfter);
+  if (problem.behindOtherPayments) return new BusyError(retryAfter);
   if (problem.code === "SERVICE_UNAVAILABLE" || (problem.status >= 502 && !problem.code)) {
-    away.set(true);
-    return new Away(retryAfter);
+    outage.set(true);
+    return new UnavailableError(retryAfter);
   }
-  if (problem.errors) refusedFields.set(problem.errors);
-  return new Refused({ ...problem, ...(retryAfter && { retryAfter }) });
+  if (problem.errors) invalidFields.set(problem.errors);
+  return new RejectedError({ ...problem, ...(retryAfter && { retryAfter }) });
 }
 
 const JSON_BODY = { "Content-Type": "application/json" };
@@ -236,13 +236,13 @@ const JSON_BODY = { "Content-Type": "application/json" };
 export const get = <P extends PathFor<"GET">>(
   path: P,
   headers: Record<string, string> = {},
-): Promise<AnswerOf<"GET", P>> => uncheckedCall("GET", path, { headers });
+): Promise<ResponseOf<"GET", P>> => uncheckedCall("GET", path, { headers });
 
-export const getText = (path: PathFor<"GET">) => callForText("GET", path, {});
+export const getText = (path: PathFor<"GET">) => requestText("GET", path, {});
 
 /** Fetches a file as bytes. Reading it as text would drop the byte order mark that Excel needs. */
 export const getFile = (path: PathFor<"GET">, type: string) =>
-  callForFile("GET", path, { headers: { Accept: type, "Accept-Language": language } });
+  requestFile("GET", path, { headers: { Accept: type, "Accept-Language": language } });
 
 /**
  * The key under which the tab keeps the amount that the payment page shows. The payment names that

@@ -1,14 +1,14 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { AnswerOf, PathFor } from "./apiPath";
+import type { ResponseOf, PathFor } from "./apiPath";
 import { watch } from "./live";
 import { preloaded } from "./preloaded";
-import { Away, get, Refused, type Problem } from "./session";
+import { UnavailableError, get, RejectedError, type Problem } from "./session";
 
 export type Loaded<T> = {
   data: T | undefined;
   problem: Problem | undefined;
   /** The service did not answer. The request is repeated. */
-  isAway: boolean;
+  isUnavailable: boolean;
   reload: () => Promise<void>;
 };
 
@@ -16,18 +16,18 @@ export type Loaded<T> = {
  * Caches the last response for each path, so that a page appears at once when the visitor goes back
  * to it.
  */
-const answers = new Map<string, unknown>();
+const cache = new Map<string, unknown>();
 
 /**
  * Empties the cache. Call it after a deletion, so that no page starts by showing what was deleted.
  */
-export const forgetAnswers = () => answers.clear();
+export const clearCache = () => cache.clear();
 
 /** Returns the last response for a path, without a request. */
-export const lastAnswer = (path: string) => answers.get(path);
+export const cachedResponse = (path: string) => cache.get(path);
 
 /** Returns whether a path was answered, even without content. */
-export const isAnswered = (path: string) => answers.has(path);
+export const isCached = (path: string) => cache.has(path);
 
 const RETRY = { first: 1000, max: 10_000 };
 
@@ -47,22 +47,22 @@ const FINAL = [401, 403, 404, 410];
  * Loads a response of the API, unless it was embedded in the HTML document. It is loaded again when
  * `path` changes, when the page becomes visible, and while the shop is down.
  *
- * @param pace returns the milliseconds until the next poll, or undefined to stop polling
+ * @param pollInterval returns the milliseconds until the next poll, or undefined to stop polling
  * @param isWatched whether changes are pushed over the WebSocket while it is connected, in which
  *   case the page does not poll
  */
 export function useLoaded<P extends PathFor<"GET">>(
   path: P | "" | undefined,
-  pace: (data: AnswerOf<"GET", P>) => number | undefined = () => undefined,
+  pollInterval: (data: ResponseOf<"GET", P>) => number | undefined = () => undefined,
   isWatched = false,
-): Loaded<AnswerOf<"GET", P>> {
-  type T = AnswerOf<"GET", P>;
-  const latestPace = useRef(pace);
-  latestPace.current = pace;
+): Loaded<ResponseOf<"GET", P>> {
+  type T = ResponseOf<"GET", P>;
+  const latestPollInterval = useRef(pollInterval);
+  latestPollInterval.current = pollInterval;
   const [loaded, setLoaded] = useState<Omit<Loaded<T>, "reload">>({
-    data: (answers.get(path ?? "") as T | undefined) ?? preloaded(path),
+    data: (cache.get(path ?? "") as T | undefined) ?? preloaded(path),
     problem: undefined,
-    isAway: false,
+    isUnavailable: false,
   });
   const [reload, setReload] = useState(() => async () => {});
 
@@ -70,7 +70,7 @@ export function useLoaded<P extends PathFor<"GET">>(
     if (!path) return;
     let isCurrent = true;
     let isPushed = false;
-    let known = preloaded<T>(path);
+    let current = preloaded<T>(path);
     let pushes = 0;
     let timer = 0;
     let retry = RETRY.first;
@@ -80,14 +80,14 @@ export function useLoaded<P extends PathFor<"GET">>(
     const loadAfter = (wait: number | undefined, atLeast = 0) => {
       clearTimeout(timer);
       if (!wait || !isCurrent || isPushed) return;
-      const poll = () => document.hidden || load(known ? POLL : {});
+      const poll = () => document.hidden || load(current ? POLL : {});
       timer = setTimeout(poll, atLeast + wait * (0.75 + Math.random() / 2));
     };
-    const take = (data: T) => {
-      answers.set(path, (known = data));
-      if (isCurrent) setLoaded({ data, problem: undefined, isAway: false });
+    const accept = (data: T) => {
+      cache.set(path, (current = data));
+      if (isCurrent) setLoaded({ data, problem: undefined, isUnavailable: false });
       retry = RETRY.first;
-      loadAfter(latestPace.current(data));
+      loadAfter(latestPollInterval.current(data));
     };
     const load = async (headers = {}) => {
       clearTimeout(timer);
@@ -96,32 +96,32 @@ export function useLoaded<P extends PathFor<"GET">>(
         const data = await get(path, headers);
         // A state that was pushed during the request may be newer than the response, and would not
         // be pushed again. The response is then dropped.
-        if (pushes === pushesBefore) take(data);
+        if (pushes === pushesBefore) accept(data);
       } catch (error) {
-        if (!(error instanceof Refused || error instanceof Away)) throw error;
-        const problem = error instanceof Refused ? error.problem : undefined;
-        if (problem && (FINAL.includes(problem.status) || !(known || problem.retryAfter))) {
-          if (isCurrent) setLoaded({ data: undefined, problem, isAway: false });
+        if (!(error instanceof RejectedError || error instanceof UnavailableError)) throw error;
+        const problem = error instanceof RejectedError ? error.problem : undefined;
+        if (problem && (FINAL.includes(problem.status) || !(current || problem.retryAfter))) {
+          if (isCurrent) setLoaded({ data: undefined, problem, isUnavailable: false });
         } else {
-          if (isCurrent) setLoaded((before) => ({ ...before, isAway: true }));
+          if (isCurrent) setLoaded((before) => ({ ...before, isUnavailable: true }));
           loadAfter(retry, 1000 * (error.retryAfter ?? 0));
           retry = Math.min(2 * retry, RETRY.max);
         }
       }
     };
     const loadIfSeen = () => void (document.hidden || load());
-    const takePushed = (body: unknown) => {
+    const acceptPushed = (body: unknown) => {
       const wasPushed = isPushed;
       isPushed = body !== undefined;
       pushes += Number(isPushed);
-      if (isPushed) take(body as T);
-      else if (wasPushed) loadAfter(latestPace.current(known!));
+      if (isPushed) accept(body as T);
+      else if (wasPushed) loadAfter(latestPollInterval.current(current!));
     };
 
-    if (known) take((answers.get(path) as T | undefined) ?? known);
+    if (current) accept((cache.get(path) as T | undefined) ?? current);
     else void load();
     setReload(() => () => load());
-    const unwatch = isWatched ? watch({ path, take: takePushed }) : undefined;
+    const unwatch = isWatched ? watch({ path, onPush: acceptPushed }) : undefined;
     document.addEventListener("visibilitychange", loadIfSeen);
     addEventListener("online", loadIfSeen);
     return () => {

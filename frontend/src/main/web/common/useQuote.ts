@@ -1,10 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Api, Order, Quote } from "./api";
 import { apiPath } from "./apiPath";
-import { repeatWhileAway } from "./postOnce";
+import { retryWhileUnavailable } from "./postOnce";
 import { call, problemOf, type Problem } from "./session";
 
-type Answer = { quote?: Quote; problem?: Problem };
+type QuoteResult = { quote?: Quote; problem?: Problem };
 
 /**
  * Asks order-service what the order would cost without some of its bottles. Returns an empty object
@@ -13,21 +13,21 @@ type Answer = { quote?: Quote; problem?: Problem };
 export function useQuote(
   order: Pick<Order, "id"> & Partial<Order>,
   request: Api["NewQuote"] | undefined,
-): Answer {
+): QuoteResult {
   const key = request && JSON.stringify([order.id, order.total, order.status, request]);
-  const [answer, setAnswer] = useState<Answer & { key: string }>();
+  const [result, setResult] = useState<QuoteResult & { key: string }>();
   useEffect(() => {
     if (!key) return;
     let isCurrent = true;
-    repeatWhileAway(() =>
+    retryWhileUnavailable(() =>
       call("POST", apiPath("/api/orders/{id}/quotes", { id: order.id }), { body: request }),
     )
       .then(
         (quote) => ({ quote }),
         (error) => ({ problem: problemOf(error) }),
       )
-      .then((it) => isCurrent && setAnswer({ key, ...it }));
+      .then((it) => isCurrent && setResult({ key, ...it }));
     return () => void (isCurrent = false);
   }, [key]);
-  return answer && answer.key === key ? answer : {};
+  return result && result.key === key ? result : {};
 }

@@ -1,5 +1,5 @@
 import type { Api } from "./api";
-import { isLanguageChosen, speak } from "./language";
+import { isLanguageChosen, setLanguage } from "./language";
 import { go, inShop, load } from "./router";
 import { call, get, isLoggedIn } from "./session";
 import { createStore } from "./store";
@@ -39,7 +39,7 @@ export const adultCheck = () =>
 export async function enter(then: string | null) {
   const user = await get("/api/users/me");
   remember(user);
-  if (!user.localeIsDefault && !isLanguageChosen()) speak(user.locale);
+  if (!user.localeIsDefault && !isLanguageChosen()) setLanguage(user.locale);
   load(inShop(then));
 }
 

@@ -29,8 +29,8 @@ const formOf = (prefix: string) =>
  *
  * @param country of the billing address. A company may also have a number of another country
  */
-export function looksMistyped(typed: string, country: string) {
-  const number = typed.replace(/[\s.]/g, "").toUpperCase();
+export function looksMistyped(input: string, country: string) {
+  const number = input.replace(/[\s.]/g, "").toUpperCase();
   const form = formOf(number.slice(0, 2));
   return form
     ? !new RegExp(`^(${form})$`).test(number.slice(2))

@@ -2,7 +2,7 @@
 
 import type { Api } from "./api";
 import type { User } from "./user";
-import { call, Refused } from "./session";
+import { call, RejectedError } from "./session";
 import { shop } from "./shop";
 
 /** Browsers offer passkeys only over HTTPS and on localhost. */
@@ -50,7 +50,7 @@ export async function addPasskey(
 }
 
 /** Lets the user choose a passkey, and returns its answer to a new challenge. */
-export async function askForPasskey(
+export async function requestPasskey(
   options: CredentialRequestOptions = {},
 ): Promise<Api["PasskeyAssertion"]> {
   const { challenge, rpId } = await call("POST", "/api/session/passkey/challenge");
@@ -75,12 +75,12 @@ export async function askForPasskey(
 }
 
 /** Browsers do not tell a page whether the user has cancelled or has no passkey. */
-async function fromDevice<Answer>(asked: Promise<Credential | null>) {
+async function fromDevice<Result>(request: Promise<Credential | null>) {
   try {
-    return (await asked) as Credential & { response: Answer };
+    return (await request) as Credential & { response: Result };
   } catch (error) {
     const exists = (error as Error).name === "InvalidStateError";
-    throw new Refused({ status: 0, code: exists ? "PASSKEY_EXISTS" : "PASSKEY_NOT_USED" });
+    throw new RejectedError({ status: 0, code: exists ? "PASSKEY_EXISTS" : "PASSKEY_NOT_USED" });
   }
 }
 

@@ -51,16 +51,16 @@ export function DialogButton({ title, isMain, isWide, onOpen, children }: Dialog
 }
 
 type Props<Name extends string, Result> = DialogProps &
-  Omit<ChangeProps<Name>, "action" | "done"> & {
+  Omit<ChangeProps<Name>, "action" | "successMessage"> & {
     action: (fields: Fields<Name>) => Promise<Result>;
     /** The confirmation that the page shows afterwards. */
-    done?: string | ((result: Result) => string);
+    successMessage?: string | ((result: Result) => string);
   };
 
 /** A button that opens the form for one change. The form closes when the change has been made. */
 export function Action<Name extends string = string, Result = unknown>({
   button,
-  done,
+  successMessage,
   isDangerous,
   isCumulative,
   action,
@@ -75,7 +75,7 @@ export function Action<Name extends string = string, Result = unknown>({
       const result = await action(fields);
       if (isCumulative) form.reset();
       form.closest("dialog")?.close();
-      if (done) showOutcome(typeof done === "string" ? done : done(result));
+      if (successMessage) showOutcome(typeof successMessage === "string" ? successMessage : successMessage(result));
     });
   };
   return (

@@ -3,7 +3,7 @@ import { apiPath } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { Field, type Fields } from "../common/Field";
 import { day, number } from "../common/format";
-import { instantOf } from "./typedTime";
+import { instantOf } from "./timeInput";
 import { postOnce } from "../common/postOnce";
 import { call } from "../common/session";
 import { Action } from "./Action";
@@ -61,7 +61,7 @@ const IssueMore = ({ campaign, update }: ActionProps) => (
   <ConfirmButton
     label={text.issueMore}
     title={text.issueTitle({ name: campaign.name })}
-    keep={text.keep}
+    cancelLabel={text.keep}
     action={async ({ quantity }) => {
       const more = Number(quantity);
       await postOnce(
@@ -80,7 +80,7 @@ const Close = ({ campaign, update }: ActionProps) => (
   <ConfirmButton
     label={text.closeCampaign}
     title={text.closeCampaignTitle({ name: campaign.name })}
-    keep={text.keep}
+    cancelLabel={text.keep}
     class="danger"
     action={async ({ reason, revoke }: Fields<"reason" | "revoke">) => {
       const body = { reason, revoke: revoke === "on" };
@@ -94,7 +94,7 @@ const Close = ({ campaign, update }: ActionProps) => (
     }}
   >
     <ol class="preview">
-      <li>{text.notGivenOut({ left: campaign.remaining })}</li>
+      <li>{text.notIssued({ left: campaign.remaining })}</li>
       {campaign.waiting > 0 && <li>{text.waitlistEnds({ waiting: campaign.waiting })}</li>}
       <li>{text.discountsStay}</li>
     </ol>
@@ -111,7 +111,7 @@ const NewCampaign = () => (
     isMain
     title={text.newCampaign}
     button={text.startCampaign}
-    done={text.saved}
+    successMessage={text.saved}
     isCumulative
     action={async ({ name, quantity, minimumSubtotal, validUntil, ...rest }) => {
       await postOnce(PATH, {

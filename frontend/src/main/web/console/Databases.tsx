@@ -26,7 +26,7 @@ const PATH = "/api/databases";
  * The last loaded state of the databases. The notices and the heading of the system page both read
  * it.
  */
-const known = createStore<Database[]>([]);
+const databaseStore = createStore<Database[]>([]);
 
 const moment = (at: string) => `${day(at)} ${seconds(at)}`;
 
@@ -45,8 +45,8 @@ function differingClocks(databases: Database[]) {
 }
 
 /** Returns a short description of each fault of the databases. */
-export function useDatabaseFaults() {
-  const databases = known.use();
+export function useDatabaseIssues() {
+  const databases = databaseStore.use();
   const losses = lossesOf(databases).length;
   return [
     ...(losses > 0 ? [text.databases.dataLoss({ count: losses })] : []),
@@ -57,7 +57,7 @@ export function useDatabaseFaults() {
 /** Tells administrators, on every page, that a database has lost data or a clock differs. */
 export function DatabaseNotices() {
   const { data, reload } = useLoaded(PATH, () => 10_000);
-  useEffect(() => void (data && known.set(data.databases)), [data]);
+  useEffect(() => void (data && databaseStore.set(data.databases)), [data]);
   const losses = lossesOf(data?.databases ?? []);
   const clocks = differingClocks(data?.databases ?? []);
 
@@ -95,7 +95,7 @@ export function DatabaseNotices() {
             <ConfirmButton
               label={text.databases.resolve}
               title={text.databases.resolveTitle}
-              keep={text.databases.notYet}
+              cancelLabel={text.databases.notYet}
               action={resolve}
             >
               <p>

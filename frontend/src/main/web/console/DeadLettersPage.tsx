@@ -6,7 +6,7 @@ import { ConfirmButton } from "../common/ConfirmButton";
 import { Failure } from "../common/Failure";
 import { retryWhenLimited } from "../common/retryWhenLimited";
 import { SearchForm, Select } from "../common/SearchForm";
-import { call, get, Refused } from "../common/session";
+import { call, get, RejectedError } from "../common/session";
 import { useAction } from "../common/useAction";
 import type { DeadLetter } from "./api";
 import { Rows, useSearch, type Column } from "./Rows";
@@ -67,7 +67,7 @@ function Decision({ letter, update }: { letter: DeadLetter; update: (it: DeadLet
       <ConfirmButton
         label={text.discard}
         title={text.discardTitle}
-        keep={text.keep}
+        cancelLabel={text.keep}
         action={async ({ reason }: Fields<"reason">) =>
           update(await decide(letter.id, "discard", { reason }))
         }
@@ -116,19 +116,19 @@ function All({ search }: { search: Search }) {
 
   const forAll = (decision: "redrive" | "discard") => async (fields: Fields<"reason">) => {
     const letters = await matching(search);
-    let done = 0;
+    let processed = 0;
     let failed = 0;
     for (const { id } of letters) {
       const isDone = await retryWhenLimited(() => decide(id, decision, fields)).then(
         ({ status }) => status !== "WAITING",
         (error: unknown) => {
-          if (error instanceof Refused) return false;
+          if (error instanceof RejectedError) return false;
           throw error;
         },
       );
-      if (isDone) done++;
+      if (isDone) processed++;
       else failed++;
-      setResult(text.ofAll({ done, failed, all: letters.length }));
+      setResult(text.ofAll({ done: processed, failed, all: letters.length }));
     }
   };
   return (
@@ -137,7 +137,7 @@ function All({ search }: { search: Search }) {
       <ConfirmButton
         label={text.redriveAll}
         title={text.redriveAllTitle}
-        keep={text.keep}
+        cancelLabel={text.keep}
         action={forAll("redrive")}
       >
         <p>{text.allDetail}</p>
@@ -146,7 +146,7 @@ function All({ search }: { search: Search }) {
       <ConfirmButton
         label={text.discardAll}
         title={text.discardTitle}
-        keep={text.keep}
+        cancelLabel={text.keep}
         action={forAll("discard")}
       >
         <p>{text.allDetail}</p>

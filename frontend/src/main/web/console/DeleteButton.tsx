@@ -1,8 +1,8 @@
 import type { PathFor } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { call } from "../common/session";
-import { forgetAnswers } from "../common/useLoaded";
-import { goWith } from "./Outcome";
+import { clearCache } from "../common/useLoaded";
+import { goWithMessage } from "./Outcome";
 import { text } from "./text";
 
 type Props = Record<"name" | "detail", string> & {
@@ -19,11 +19,11 @@ export const DeleteButton = ({ name, path, detail, list }: Props) => (
   <ConfirmButton
     label={text.undo.delete}
     title={text.undo.title({ name })}
-    keep={text.keep}
+    cancelLabel={text.keep}
     action={async () => {
       await call("DELETE", path);
-      forgetAnswers();
-      goWith(list, text.undo.done({ name }));
+      clearCache();
+      goWithMessage(list, text.undo.done({ name }));
     }}
   >
     <p>{detail}</p>

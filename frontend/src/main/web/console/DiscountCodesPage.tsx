@@ -11,7 +11,7 @@ import { DiscountFields, discountIn, discountOf } from "./DiscountFields";
 import { amountOf, MoneyField } from "./MoneyField";
 import { Rows } from "./Rows";
 import { text } from "./text";
-import { instantOf } from "./typedTime";
+import { instantOf } from "./timeInput";
 
 const usesOf = ({ uses, usesMax }: DiscountCode) =>
   usesMax ? `${number(uses)} / ${number(usesMax)}` : number(uses);
@@ -55,7 +55,7 @@ const Close = ({ of: { id, code, closedAt }, update }: CloseProps) =>
     <ConfirmButton
       label={text.closeCampaign}
       title={text.closeCampaignTitle({ name: code })}
-      keep={text.keep}
+      cancelLabel={text.keep}
       class="danger"
       action={async () =>
         update(await call("POST", apiPath("/api/discount-codes/{id}/close", { id })))
@@ -70,7 +70,7 @@ const NewDiscountCode = () => (
     isMain
     title={text.discountCodes.add}
     button={text.discountCodes.create}
-    done={text.saved}
+    successMessage={text.saved}
     isCumulative
     action={({ code, minimumSubtotal, usesMax, usesPerCustomer, validFrom, validUntil, ...rest }) =>
       postOnce("/api/discount-codes", {

@@ -27,7 +27,7 @@ export const emailColumns: Column<Email>[] = [
   { title: text.recipient, cell: ({ recipient }) => recipient ?? "–" },
   {
     title: text.state,
-    cell: ({ status }) => <span class={`badge ${lookOf(status)}`}>{text.emailStates[status]}</span>,
+    cell: ({ status }) => <span class={`badge ${badgeOf(status)}`}>{text.emailStates[status]}</span>,
   },
   {
     title: text.since,
@@ -89,7 +89,7 @@ export function EmailsPage() {
                 <ConfirmButton
                   label={text.lift}
                   title={text.liftTitle({ address: suppression.address })}
-                  keep={text.keep}
+                  cancelLabel={text.keep}
                   action={async (body: Fields<"reason">) =>
                     update(
                       await call(
@@ -140,7 +140,7 @@ function Content({ email }: { email: Email }) {
   );
 }
 
-const lookOf = (status: EmailStatus) =>
+const badgeOf = (status: EmailStatus) =>
   ({ SENT: "success", FAILED: "danger", IN_DOUBT: "warning", SUPPRESSED: "ended" })[
     status as string
   ] ?? "";

@@ -107,7 +107,7 @@ function Repair({ finding, update }: Props) {
     <ConfirmButton
       label={text.repair}
       title={text.repairTitle}
-      keep={text.keep}
+      cancelLabel={text.keep}
       action={repair}
       onToggle={(isOpen) => isOpen && void preview()}
       isBlocked={!chosen}
@@ -160,7 +160,7 @@ function Acknowledge({ finding, update }: Props) {
     <ConfirmButton
       label={text.acknowledge}
       title={text.acknowledgeTitle}
-      keep={text.keep}
+      cancelLabel={text.keep}
       action={acknowledge}
     >
       <p>{text.acknowledgeDetail}</p>

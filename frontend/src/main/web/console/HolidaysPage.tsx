@@ -6,7 +6,7 @@ import { Failure } from "../common/Failure";
 import { Field, fieldsOf } from "../common/Field";
 import { deadline } from "../common/format";
 import { byLanguage, textOf } from "./textOf";
-import { instantOf, minuteOf } from "./typedTime";
+import { instantOf, minuteOf } from "./timeInput";
 import { language, languages, localized, type ByLanguage } from "../common/language";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
@@ -109,7 +109,7 @@ function HolidaysForm({ holiday }: { holiday: Holiday | undefined }) {
       ))}
       {problem?.code === "INVALID_REQUEST" ? (
         <p class="notice danger" role="alert">
-          {text.wrongHolidays}
+          {text.invalidHolidays}
         </p>
       ) : (
         <Failure of={problem} />

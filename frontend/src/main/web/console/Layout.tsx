@@ -27,7 +27,7 @@ export function Layout({
   area: Area | undefined;
   children: ComponentChildren;
 }) {
-  const { data, problem, isAway } = useLoaded(isLoggedIn() ? "/api/users/me" : undefined);
+  const { data, problem, isUnavailable } = useLoaded(isLoggedIn() ? "/api/users/me" : undefined);
   const isStranger = !isLoggedIn() || problem !== undefined;
   useEffect(() => void (isStranger && logInFirst()), [isStranger]);
   const factorPath = isLoggedIn() ? "/api/users/me/two-factor" : undefined;
@@ -66,7 +66,7 @@ export function Layout({
         </Page>
       )}
       {!isReady && !isSettingUp.current && (
-        <main id="main" class="page" aria-busy="true" aria-label={isAway ? text.away : ""} />
+        <main id="main" class="page" aria-busy="true" aria-label={isUnavailable ? text.unavailable : ""} />
       )}
     </Frame>
   );

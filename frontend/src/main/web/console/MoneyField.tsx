@@ -5,11 +5,11 @@ import { shop } from "../common/shop";
 const MINOR_UNITS = 10 ** shop.currencyDigits;
 
 /** Writes an amount of the API as a `MoneyField` shows it: 1250 cents are "12.50". */
-export const typedAmount = (minor: number | null | undefined) =>
+export const amountInput = (minor: number | null | undefined) =>
   typeof minor === "number" ? (minor / MINOR_UNITS).toFixed(shop.currencyDigits) : "";
 
 /** Converts what was typed into a `MoneyField` to the minor units that the API takes. */
-export const amountOf = (typed: string) => Math.round(Number(typed) * MINOR_UNITS);
+export const amountOf = (input: string) => Math.round(Number(input) * MINOR_UNITS);
 
 type Props = Pick<
   ComponentProps<typeof Field>,
@@ -27,10 +27,10 @@ export const MoneyField = ({ label, initial, min = 0, max, ...field }: Props) =>
     type="number"
     inputmode="decimal"
     label={`${label} (${shop.currency})`}
-    min={typedAmount(min)}
-    step={typedAmount(1)}
-    {...(max !== undefined && { max: typedAmount(max) })}
-    {...(field.value === undefined && { defaultValue: typedAmount(initial) })}
+    min={amountInput(min)}
+    step={amountInput(1)}
+    {...(max !== undefined && { max: amountInput(max) })}
+    {...(field.value === undefined && { defaultValue: amountInput(initial) })}
     {...field}
   />
 );

@@ -8,7 +8,7 @@ const outcome = createStore<{ path: string; words: string; takesFocus?: true } |
 );
 
 /** Navigates from a form to another page, and shows a message there about what the form did. */
-export function goWith(path: string, words: string) {
+export function goWithMessage(path: string, words: string) {
   outcome.set({ path, words });
   announce(words);
   go(path);

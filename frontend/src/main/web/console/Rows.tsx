@@ -12,7 +12,7 @@ import { text } from "./text";
 import { Table } from "./Board";
 import { Pagination } from "../common/Pagination";
 
-const PACE = 5_000;
+const POLL_MILLIS = 5_000;
 
 /** Replaces a row after an action has changed it. */
 type Update<T> = (row: T) => void;
@@ -53,28 +53,28 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
   const [query] = useQuery();
   const page = isPaged ? Number(query.get("page") ?? 0) : 0;
   const search = withoutExactTotal(page ? atPage(path, page) : path);
-  const own = useLoaded(props.loaded ? undefined : search, () => PACE) as Loaded<PageOf<T>>;
-  const { data, problem, isAway } = props.loaded ?? own;
-  const [shown, setShown] = useState<{ search: string; rows: T[] }>();
+  const fetched = useLoaded(props.loaded ? undefined : search, () => POLL_MILLIS) as Loaded<PageOf<T>>;
+  const { data, problem, isUnavailable } = props.loaded ?? fetched;
+  const [displayed, setDisplayed] = useState<{ search: string; rows: T[] }>();
 
   useEffect(() => {
     if (!data) return;
     const latest = new Map(data.content.map((row) => [idOf(row), row]));
-    setShown((before) =>
+    setDisplayed((before) =>
       before?.search === search && before.rows.length > 0
         ? { search, rows: before.rows.map((row) => latest.get(idOf(row)) ?? row) }
         : { search, rows: data.content },
     );
   }, [data]);
 
-  const rows = shown?.rows ?? [];
-  const known = new Set(rows.map(idOf));
+  const rows = displayed?.rows ?? [];
+  const displayedIds = new Set(rows.map(idOf));
   const listed = new Set(data?.content.map(idOf));
-  const fresh = page === 0 ? [...listed].filter((id) => !known.has(id)).length : 0;
+  const fresh = page === 0 ? [...listed].filter((id) => !displayedIds.has(id)).length : 0;
   const isWhole = data?.page.totalPages === 1 || data?.content.length === 0;
   const isOver = (row: T) => isWhole && !listed.has(idOf(row));
   const update: Update<T> = (changed) =>
-    setShown({ search, rows: rows.map((row) => (idOf(row) === idOf(changed) ? changed : row)) });
+    setDisplayed({ search, rows: rows.map((row) => (idOf(row) === idOf(changed) ? changed : row)) });
 
   useEffect(() => {
     if (fresh > 0) announce(text.newRows({ count: fresh, list: title }));
@@ -97,9 +97,9 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
               class="button"
               type="button"
               aria-label={text.showNew({ count: fresh })}
-              onClick={() => setShown({ search, rows: data!.content })}
+              onClick={() => setDisplayed({ search, rows: data!.content })}
             >
-              {fresh > 0 ? `+${fresh}` : text.tidyUp}
+              {fresh > 0 ? `+${fresh}` : text.refreshList}
             </button>
           )}
           {aside}
@@ -131,8 +131,8 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
         </Table>
       )}
       <Failure of={problem} />
-      {isAway ? (
-        <p role="status">{text.partAway}</p>
+      {isUnavailable ? (
+        <p role="status">{text.serviceUnavailable}</p>
       ) : (
         data && rows.length === 0 && <p class="soft">{none}</p>
       )}

@@ -19,7 +19,7 @@ export function StaffPage() {
   return (
     <Board title={text.areas.staff} action={<Invite />}>
       <Rows
-        title={text.colleagues}
+        title={text.staffMembers}
 
         path={apiPath("/api/staff", { size: 100 })}
         idOf={({ id }) => id}
@@ -44,7 +44,7 @@ export function StaffPage() {
                   <ConfirmButton
                     label={text.twoFactor.reset}
                     title={text.twoFactor.resetTitle({ email: colleague.email })}
-                    keep={text.keep}
+                    cancelLabel={text.keep}
                     action={async () => {
                       await call(
                         "DELETE",
@@ -66,7 +66,7 @@ export function StaffPage() {
                 <ConfirmButton
                   label={text.remove}
                   title={text.removeTitle({ email: colleague.email })}
-                  keep={text.keep}
+                  cancelLabel={text.keep}
                   action={async () => {
                     await call("DELETE", apiPath("/api/staff/{id}", { id: colleague.id }));
                     update({ ...colleague, role: "CUSTOMER", status: "ACTIVE" });
@@ -78,7 +78,7 @@ export function StaffPage() {
             isAmount: true,
           },
         ]}
-        none={text.noColleagues}
+        none={text.noStaffMembers}
       />
       <Rows
         title={text.roleChanges}
@@ -102,7 +102,7 @@ const Invite = () => (
     isMain
     title={text.invite}
     button={text.giveRole}
-    done={text.roleGiven}
+    successMessage={text.roleGiven}
     isCumulative
     action={({ email, role }: Fields<"email" | "role">) =>
       call("POST", PATH, { body: { email, role: role as Api["Invitation"]["role"] } })

@@ -7,26 +7,26 @@ import { Code } from "../common/TwoFactor";
 import { call, get, stepUp } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useLoaded } from "../common/useLoaded";
-import { askForPasskey, canUsePasskeys } from "../common/webAuthn";
+import { requestPasskey, canUsePasskeys } from "../common/webAuthn";
 import { passkeyTexts } from "../messages/later";
 import { text } from "./text";
 
 type Props = { of: User; needsCode: boolean };
 
-type Answer = (hasLoggedIn: boolean) => void;
+type Resolver = (hasLoggedIn: boolean) => void;
 
 /** Asks for a new login when the API demands one. The refused requests are then sent again. */
 export function StepUp(props: Props) {
-  const [waiting, setWaiting] = useState<Answer[]>([]);
-  stepUp.ask = () => new Promise((answer) => setWaiting((earlier) => [...earlier, answer]));
-  const answerAll: Answer = (hasLoggedIn) => {
+  const [waiting, setWaiting] = useState<Resolver[]>([]);
+  stepUp.prompt = () => new Promise((resolve) => setWaiting((earlier) => [...earlier, resolve]));
+  const resolveAll: Resolver = (hasLoggedIn) => {
     setWaiting([]);
-    waiting.forEach((answer) => answer(hasLoggedIn));
+    waiting.forEach((resolve) => resolve(hasLoggedIn));
   };
-  return waiting.length > 0 ? <LoginDialog {...props} onClose={answerAll} /> : null;
+  return waiting.length > 0 ? <LoginDialog {...props} onClose={resolveAll} /> : null;
 }
 
-function LoginDialog({ of: user, needsCode, onClose }: Props & { onClose: Answer }) {
+function LoginDialog({ of: user, needsCode, onClose }: Props & { onClose: Resolver }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
   const { isBusy, problem, run } = useAction();
@@ -40,7 +40,7 @@ function LoginDialog({ of: user, needsCode, onClose }: Props & { onClose: Answer
     });
   };
   const logInWithPasskey = async () => {
-    await call("POST", "/api/session/passkey", { body: await askForPasskey() });
+    await call("POST", "/api/session/passkey", { body: await requestPasskey() });
     const owner = await get("/api/users/me");
     if (owner.id === user.id) return dialog.current!.close("loggedIn");
     // The device has offered the passkey of another account, which has not asked for the change.

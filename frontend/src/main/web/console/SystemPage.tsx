@@ -6,10 +6,10 @@ import { localized } from "../common/language";
 import { useLoaded } from "../common/useLoaded";
 import type { Outcome, Summary } from "./api";
 import { Chart } from "./Chart";
-import { useDatabaseFaults } from "./Databases";
+import { useDatabaseIssues } from "./Databases";
 import { letterColumns } from "./DeadLettersPage";
 import { Stuck } from "./saga/SagasPage";
-import { usePaymentFaults } from "./order/PaymentsPage";
+import { usePaymentIssues } from "./order/PaymentsPage";
 import { Rows } from "./Rows";
 import { Runbook } from "./Runbook";
 import { Section } from "./Section";
@@ -24,16 +24,16 @@ const OUTCOMES: [Outcome, 1 | 3 | 4 | 5][] = [
 
 const LETTERS = apiPath("/api/dead-letters", { status: "WAITING", size: 5 });
 
-const PaymentsLink = ({ faults }: { faults: string[] }) =>
-  faults.length > 0 && (
+const PaymentsLink = ({ issues }: { issues: string[] }) =>
+  issues.length > 0 && (
     <a class="badge danger" href="/console/payments">
-      {faults.join(", ")}
+      {issues.join(", ")}
     </a>
   );
 
 /** Describes what is wrong with the services. Only administrators may make these requests. */
 export function useSystem() {
-  const every = (pace: number) => () => pace;
+  const every = (pollInterval: number) => () => pollInterval;
   const sagas = useLoaded("/api/sagas/summary", every(5_000));
   const letters = useLoaded(LETTERS, every(10_000));
   const failed = useLoaded(
@@ -51,29 +51,29 @@ export function useSystem() {
   const emails = [failed, inDoubt].reduce((sum, { data }) => sum + total(data), 0);
   const broken = audit.data?.checks.filter(({ holds }) => !holds).length ?? 0;
   const silent = new Set(letters.data?.unavailable);
-  if (failed.isAway) silent.add("notification-service");
-  if (sagas.isAway) silent.add("order-orchestrator");
-  const isKnown = [sagas, letters, failed, inDoubt, audit].every((it) => it.data || it.isAway);
-  const faults = [
-    ...useDatabaseFaults(),
+  if (failed.isUnavailable) silent.add("notification-service");
+  if (sagas.isUnavailable) silent.add("order-orchestrator");
+  const isLoaded = [sagas, letters, failed, inDoubt, audit].every((it) => it.data || it.isUnavailable);
+  const issues = [
+    ...useDatabaseIssues(),
     ...[...silent].map((service) => text.silent({ service })),
     broken > 0 && text.broken({ rules: broken }),
     stuck > 0 && text.stuck({ orders: stuck }),
     total(letters.data) > 0 && text.letters({ count: total(letters.data) }),
     emails > 0 && text.emailsFailed({ count: emails }),
   ].filter((fault) => fault !== false);
-  return { sagas, letters, audit, open, broken, silent, isKnown, faults };
+  return { sagas, letters, audit, open, broken, silent, isLoaded, issues };
 }
 
 /** Returns a sentence that names the faults, or says that there are none. */
-export const verdictOn = (faults: string[]) =>
-  text.verdict({ faults: faults.join(", "), count: faults.length });
+export const verdictOn = (issues: string[]) =>
+  text.verdict({ issues: issues.join(", "), count: issues.length });
 
 /** The overview for engineers. The heading says whether everything is all right. */
 export function SystemPage() {
-  const { sagas, letters, audit, open, broken, silent, isKnown, faults } = useSystem();
-  const payments = usePaymentFaults();
-  const verdict = isKnown ? verdictOn([...faults, ...payments]) : text.checking;
+  const { sagas, letters, audit, open, broken, silent, isLoaded, issues } = useSystem();
+  const payments = usePaymentIssues();
+  const verdict = isLoaded ? verdictOn([...issues, ...payments]) : text.checking;
 
   return (
     <Page title={verdict}>
@@ -81,7 +81,7 @@ export function SystemPage() {
         <header>
           <h1>{verdict}</h1>
           <p class="soft">{text.updatesItself}</p>
-          <PaymentsLink faults={payments} />
+          <PaymentsLink issues={payments} />
           {silent.size > 0 && <Runbook section="service-down" />}
         </header>
         <Section title={text.perMinute} span={8}>

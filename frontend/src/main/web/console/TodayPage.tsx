@@ -8,7 +8,7 @@ import { useLoaded, type Loaded } from "../common/useLoaded";
 import type { Today } from "./api";
 import { Board } from "./Board";
 import { Figure } from "./Fact";
-import { useMoneyTasks, usePaymentFaults } from "./order/PaymentsPage";
+import { useMoneyTasks, usePaymentIssues } from "./order/PaymentsPage";
 import { useInvoiceTasks } from "./invoice/InvoicesPage";
 import paths from "./paths.json";
 import { SaleState } from "./release/SaleState";
@@ -20,7 +20,7 @@ import { useSystem, verdictOn } from "./SystemPage";
 import { text } from "./text";
 import { titleOf } from "../common/wineTexts";
 
-const every = (pace: number) => () => pace;
+const every = (pollInterval: number) => () => pollInterval;
 const words = text.today;
 
 /** The first page: what was sold, and what staff have to do. */
@@ -36,8 +36,8 @@ export function TodayPage() {
       {may("system") ? (
         <SystemLine />
       ) : (
-        <p class={today.isAway ? "notice warning" : "soft"}>
-          {today.isAway ? text.away : today.data ? words.answers : text.checking}
+        <p class={today.isUnavailable ? "notice warning" : "soft"}>
+          {today.isUnavailable ? text.unavailable : today.data ? words.shopIsUp : text.checking}
         </p>
       )}
       <Sales today={today.data} />
@@ -64,12 +64,12 @@ function MainAction() {
 }
 
 function SystemLine() {
-  const { isKnown, faults } = useSystem();
+  const { isLoaded, issues } = useSystem();
   return (
-    <p class={faults.length > 0 ? "notice warning" : "soft"}>
+    <p class={issues.length > 0 ? "notice warning" : "soft"}>
       <a href={paths.system}>
         {text.areas.system}
-        {text.colon} {isKnown ? verdictOn(faults) : text.checking}
+        {text.colon} {isLoaded ? verdictOn(issues) : text.checking}
       </a>
     </p>
   );
@@ -118,23 +118,23 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
 
 /** Lists what is waiting for a decision by staff, limited to what this user's role can decide. */
 function ToDecide({ sales }: { sales: Sale[] | undefined }) {
-  const pace = every(15_000);
-  const withdrawals = useLoaded(apiPath("/api/withdrawals", { awaited: true, size: 1 }), pace);
-  const shortages = useLoaded("/api/products/shortages", pace);
+  const pollInterval = every(15_000);
+  const withdrawals = useLoaded(apiPath("/api/withdrawals", { awaited: true, size: 1 }), pollInterval);
+  const shortages = useLoaded("/api/products/shortages", pollInterval);
   const differences = useLoaded(
     may("audit") ? apiPath("/api/payments/differences", { size: 1 }) : undefined,
-    pace,
+    pollInterval,
   );
   const emails = useLoaded(
     may("emails") ? apiPath("/api/notifications", { status: "FAILED", size: 1 }) : undefined,
-    pace,
+    pollInterval,
   );
   const allocations = useLoaded(
     may("allocations") ? apiPath("/api/allocations", { size: 100 }) : undefined,
-    pace,
+    pollInterval,
   );
-  const webhooks = useLoaded(may("integrations") ? "/api/webhooks" : undefined, pace);
-  const payments = usePaymentFaults();
+  const webhooks = useLoaded(may("integrations") ? "/api/webhooks" : undefined, pollInterval);
+  const payments = usePaymentIssues();
 
   const items = [...useMoneyTasks(), ...useInvoiceTasks()];
   const count = (
@@ -176,8 +176,8 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
     ]);
   }
 
-  const isAway = [withdrawals, shortages, differences, emails, allocations, webhooks].some(
-    (it) => it.isAway,
+  const isUnavailable = [withdrawals, shortages, differences, emails, allocations, webhooks].some(
+    (it) => it.isUnavailable,
   );
   // A link keeps its target and its focus while other tasks appear and its own count changes.
   const keyOf = (href: string, index: number) =>
@@ -191,8 +191,8 @@ function ToDecide({ sales }: { sales: Sale[] | undefined }) {
           </li>
         ))}
       </ul>
-      {isAway ? (
-        <p role="status">{text.partAway}</p>
+      {isUnavailable ? (
+        <p role="status">{text.serviceUnavailable}</p>
       ) : (
         withdrawals.data && items.length === 0 && <p class="soft">{words.nothingToDecide}</p>
       )}

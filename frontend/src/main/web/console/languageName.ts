@@ -1,8 +1,8 @@
-import { ownNames, type Language } from "../common/language";
+import { nativeNames, type Language } from "../common/language";
 import { text } from "./text";
 
 /** All languages among which the merchant can choose. */
-export const knownLanguages = Object.keys(ownNames) as Language[];
+export const knownLanguages = Object.keys(nativeNames) as Language[];
 
 const NAMES = new Intl.DisplayNames(text.writtenIn, { type: "language" });
 

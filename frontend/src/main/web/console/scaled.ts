@@ -1,4 +1,4 @@
-import { Refused } from "../common/session";
+import { RejectedError } from "../common/session";
 
 /** The API's limit for the size of any request body. */
 const BYTES_MAX = 256 * 1024;
@@ -9,7 +9,7 @@ const BYTES_MAX = 256 * 1024;
  */
 export async function scaled(file: File, sideMax: number): Promise<Blob> {
   const photo = await createImageBitmap(file).catch(() => {
-    throw new Refused({ status: 422, code: "UNREADABLE_PHOTO" });
+    throw new RejectedError({ status: 422, code: "UNREADABLE_PHOTO" });
   });
   const { width, height } = photo;
   for (let scale = Math.min(1, sideMax / Math.max(width, height)); ; scale *= 0.75) {

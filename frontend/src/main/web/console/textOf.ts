@@ -13,7 +13,7 @@ export const byLanguage = <T>(valueIn: (it: Language) => T) =>
  * empty field gets the English text, or else another one.
  */
 export function textOf(fields: Record<string, string>, name: string) {
-  const typed = byLanguage((it) => fields[`${name}.${it}`]?.trim());
-  const fallback = typed.en || typed[language] || Object.values(typed).find(Boolean);
-  return fallback ? byLanguage((it) => typed[it] || fallback) : undefined;
+  const texts = byLanguage((it) => fields[`${name}.${it}`]?.trim());
+  const fallback = texts.en || texts[language] || Object.values(texts).find(Boolean);
+  return fallback ? byLanguage((it) => texts[it] || fallback) : undefined;
 }

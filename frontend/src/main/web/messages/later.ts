@@ -10,7 +10,7 @@ export const {
   account: accountTexts,
   adultCheck: adultCheckTexts,
   marketing: marketingTexts,
-  aftermath: aftermathTexts,
+  releaseResults: releaseResultsTexts,
   ballot: ballotTexts,
   delivery,
   food: foodTexts,

@@ -7,7 +7,7 @@ import { Page } from "../common/Page";
 import { inShop } from "../common/router";
 import { call, get, refresh } from "../common/session";
 import { useAction } from "../common/useAction";
-import { openIdentification, refusalAfterRedirect } from "./portOne";
+import { openIdentification, rejectionAfterRedirect } from "./portOne";
 import { withProvider } from "./script";
 
 const PATH = "/api/users/me/identification";
@@ -18,13 +18,13 @@ const PATH = "/api/users/me/identification";
  */
 export function IdentifyPage() {
   const query = new URLSearchParams(location.search);
-  const [refusal, setRefusal] = useState(refusalAfterRedirect(query));
+  const [rejection, setRejection] = useState(rejectionAfterRedirect(query));
   const { isBusy, problem, run } = useAction();
   const text = adultCheckTexts;
 
   const open = async () => {
     const { parameters } = await get(PATH);
-    setRefusal(await withProvider(() => openIdentification(parameters)));
+    setRejection(await withProvider(() => openIdentification(parameters)));
   };
   const finish = async (token: string) => {
     remember(await call("POST", PATH, { body: { token } }));
@@ -45,9 +45,9 @@ export function IdentifyPage() {
       <div class="stack">
         <h1>{messages.adultCheck.title}</h1>
         <p>{text.detail}</p>
-        {refusal !== undefined && (
+        {rejection !== undefined && (
           <p class="notice danger" role="alert">
-            {text.refused} {refusal}
+            {text.notCompleted} {rejection}
           </p>
         )}
         <Failure of={problem} />

@@ -9,7 +9,7 @@ import { Page } from "../common/Page";
 import { call, get, shownTotalKey } from "../common/session";
 import { useAction } from "../common/useAction";
 import { useRestored } from "../common/useRestored";
-import { preparePortOne, refusalAfterRedirect } from "./portOne";
+import { preparePortOne, rejectionAfterRedirect } from "./portOne";
 import { withProvider, type Pay } from "./script";
 import { prepareStripe } from "./stripe";
 import { startSession } from "../storefront/order/paymentSession";
@@ -36,7 +36,7 @@ export function PaymentPage({ id }: { id: string }) {
     : (query.get("paymentToken") ?? query.get("paymentId") ?? query.get("payment_intent"));
   const card = useRef<HTMLDivElement>(null);
   const [prepared, setPrepared] = useState<Prepared>();
-  const [refusal, setRefusal] = useState(refusalAfterRedirect(query));
+  const [rejection, setRejection] = useState(rejectionAfterRedirect(query));
   const { isBusy, problem, run } = useAction();
   const text = orderTexts.pay;
 
@@ -49,8 +49,8 @@ export function PaymentPage({ id }: { id: string }) {
     void run(async () => {
       sessionStorage.setItem(shownTotalKey(id), `${prepared.amount}`);
       if (prepared.opensWindow) await startSession({ id }, { opensWindow: true });
-      const { token, refusal } = await withProvider(() => prepared.pay(fields));
-      setRefusal(refusal);
+      const { token, rejection } = await withProvider(() => prepared.pay(fields));
+      setRejection(rejection);
       if (token) finish(token);
     });
   };
@@ -64,9 +64,9 @@ export function PaymentPage({ id }: { id: string }) {
       <form class="stack" onSubmit={submit}>
         <h1>{text.title}</h1>
         <TimeLeft id={id} />
-        {refusal !== undefined && (
+        {rejection !== undefined && (
           <p class="notice danger" role="alert">
-            {text.refused} {refusal}
+            {text.notCompleted} {rejection}
           </p>
         )}
         <div ref={card} />

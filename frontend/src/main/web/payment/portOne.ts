@@ -33,7 +33,7 @@ export async function openIdentification(parameters: Record<string, string>) {
     redirectUrl: `${location.origin}/identify`,
     forceRedirect: true,
   });
-  return refusalIn(response);
+  return rejectionIn(response);
 }
 
 /**
@@ -70,7 +70,7 @@ export async function preparePortOne(
       forceRedirect: true,
     };
     sessionStorage.setItem(OPENED_FROM, location.pathname);
-    return { refusal: refusalIn(await PortOne.requestPayment(request)) };
+    return { rejection: rejectionIn(await PortOne.requestPayment(request)) };
   };
 }
 
@@ -104,12 +104,12 @@ function cashReceipt(
  * Returns the reason for a failure that PortOne reports by redirect, or undefined if nothing failed.
  * The reason is empty unless this tab opened the window, so that a link cannot put text on the page.
  */
-export function refusalAfterRedirect(query: URLSearchParams) {
+export function rejectionAfterRedirect(query: URLSearchParams) {
   if (!query.has("code")) return undefined;
   const isExpected = sessionStorage.getItem(OPENED_FROM) === location.pathname;
   return (isExpected && (query.get("pgMessage") || query.get("message"))) || "";
 }
 
-const refusalIn = (
+const rejectionIn = (
   response: { code?: string | undefined; message?: string | undefined } | undefined,
 ) => (response?.code === undefined ? undefined : (response.message ?? ""));

@@ -1,4 +1,4 @@
-import { Refused } from "../common/session";
+import { RejectedError } from "../common/session";
 
 /** A script that has not loaded after this many milliseconds counts as failed. */
 const LOADS_WITHIN = 20_000;
@@ -30,7 +30,7 @@ export async function withProvider<T>(code: () => Promise<T>): Promise<T> {
     // The cause is logged for the merchant, who has no other way to learn what the provider objects
     // to.
     console.info("The provider's script failed", cause);
-    throw new Refused({ status: 0, code: "PROVIDER_SCRIPT_FAILED" });
+    throw new RejectedError({ status: 0, code: "PROVIDER_SCRIPT_FAILED" });
   }
 }
 
@@ -42,4 +42,4 @@ export async function withProvider<T>(code: () => Promise<T>): Promise<T> {
  */
 export type Pay = (
   fields: Record<string, string>,
-) => Promise<{ token?: string | undefined; refusal?: string | undefined }>;
+) => Promise<{ token?: string | undefined; rejection?: string | undefined }>;

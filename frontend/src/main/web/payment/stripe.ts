@@ -39,10 +39,10 @@ export async function prepareStripe(
   );
   return async () => {
     const { error } = await elements.submit();
-    if (error) return { refusal: error.message ?? "" };
+    if (error) return { rejection: error.message ?? "" };
     const result = await stripe.createPaymentMethod({ elements });
     return result.error
-      ? { refusal: result.error.message ?? "" }
+      ? { rejection: result.error.message ?? "" }
       : { token: result.paymentMethod.id };
   };
 }

@@ -5,7 +5,7 @@ import type { laterPages } from "./laterPages";
 import { Unloaded } from "./Unloaded";
 import { useLaterPages } from "./useLaterPages";
 
-const UNTIL_RELOAD = 1000;
+const RELOAD_MILLIS = 1000;
 
 /**
  * Shows one of [laterPages] once they are downloaded.
@@ -17,7 +17,7 @@ export function LaterPage({ name, params }: { name: keyof typeof laterPages; par
   const later = useLaterPages();
   const shop = useLoaded(later === "failed" ? "/api/shop" : undefined);
   useEffect(() => {
-    const timer = shop.data ? setTimeout(() => location.reload(), UNTIL_RELOAD) : 0;
+    const timer = shop.data ? setTimeout(() => location.reload(), RELOAD_MILLIS) : 0;
     return () => clearTimeout(timer);
   }, [shop.data]);
 

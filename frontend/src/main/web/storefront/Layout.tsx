@@ -6,7 +6,7 @@ import { Frame } from "../common/Frame";
 import { localized } from "../common/language";
 import { user } from "../common/user";
 import { url } from "../common/router";
-import { away } from "../common/session";
+import { outage } from "../common/session";
 import { basket } from "./basket/basket";
 import { LegalNotices } from "./LegalNotices";
 import { Seller } from "./Seller";
@@ -50,9 +50,9 @@ export function Layout({ children }: { children: ComponentChildren }) {
       menu={<Menu />}
       end={name ? <a href="/account">{name}</a> : <a href="/login">{text.signIn}</a>}
     >
-      {away.use() && (
+      {outage.use() && (
         <p class="notice warning" role="status">
-          {messages.away.notice}
+          {messages.unavailable.notice}
         </p>
       )}
       <ClosedNotice />

@@ -1,6 +1,6 @@
 import type { PathFor } from "../common/apiPath";
 import { messages } from "../messages";
-import { call, isRefusal } from "../common/session";
+import { call, isRejection } from "../common/session";
 import { ConfirmButton } from "../common/ConfirmButton";
 
 type Props = {
@@ -16,12 +16,12 @@ export function LeaveButton({ path, reload, text = messages.waitlist }: Props) {
       await call("DELETE", path);
     } catch (error) {
       // The customer left in another tab, or was served just now.
-      if (!isRefusal(error, "NOT_WAITING")) throw error;
+      if (!isRejection(error, "NOT_WAITING")) throw error;
     }
     await reload();
   };
   return (
-    <ConfirmButton label={text.leave} title={text.leaveTitle} keep={text.stay} action={leave}>
+    <ConfirmButton label={text.leave} title={text.leaveTitle} cancelLabel={text.stay} action={leave}>
       <p>{text.leaveDetail}</p>
     </ConfirmButton>
   );

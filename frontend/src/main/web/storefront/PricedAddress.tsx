@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { AddressFields } from "../common/AddressFields";
 import type { Api, Order } from "../common/api";
 import { Failure } from "../common/Failure";
-import { repeatWhileAway } from "../common/postOnce";
+import { retryWhileUnavailable } from "../common/postOnce";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
 import { messages } from "../messages";
@@ -20,7 +20,7 @@ type Props = Pick<ComponentProps<typeof AddressFields>, "present" | "recipient">
 };
 
 /** The milliseconds without a change after which the price is asked for. */
-const TYPING_PAUSE = 300;
+const DEBOUNCE_MILLIS = 300;
 
 /** The fields of an address. With `pricing`, they also find out what the delivery there costs. */
 export const PricedAddress = ({ pricing, ...start }: Props) => (
@@ -45,12 +45,12 @@ function Quote({ query, onQuote }: Pick<Pricing, "onQuote"> & { query: Api["Deli
   const [quote, setQuote] = useState<Api["DeliveryQuote"]>();
   const { problem, run } = useAction();
   const element = useRef<HTMLDivElement>(null);
-  const isRefused = problem?.code === "COUNTRY_NOT_SERVED";
+  const isRejected = problem?.code === "COUNTRY_NOT_SERVED";
   const send = () => call("POST", "/api/addresses/quotes", { body: query });
-  const ask = () => void run(async () => setQuote(await repeatWhileAway(send)));
+  const requestPrice = () => void run(async () => setQuote(await retryWhileUnavailable(send)));
 
   useEffect(() => {
-    const timer = setTimeout(ask, TYPING_PAUSE);
+    const timer = setTimeout(requestPrice, DEBOUNCE_MILLIS);
     return () => clearTimeout(timer);
   }, []);
 
@@ -60,16 +60,16 @@ function Quote({ query, onQuote }: Pick<Pricing, "onQuote"> & { query: Api["Deli
     // The form is invalid without a price, so that no customer orders before they have seen it.
     const name = query.postalCode ? "postalCode" : "line1";
     const field = element.current!.closest("form")!.elements.namedItem(name) as HTMLInputElement;
-    field.setCustomValidity(isRefused ? messages.problems.COUNTRY_NOT_SERVED : text.notPriced);
+    field.setCustomValidity(isRejected ? messages.problems.COUNTRY_NOT_SERVED : text.notPriced);
     return () => field.setCustomValidity("");
-  }, [quote, isRefused]);
+  }, [quote, isRejected]);
 
   return (
     <>
       <div ref={element} hidden={!problem}>
         <Failure of={problem} />
-        {!isRefused && (
-          <button class="link" type="button" onClick={ask}>
+        {!isRejected && (
+          <button class="link" type="button" onClick={requestPrice}>
             {text.priceAgain}
           </button>
         )}

@@ -15,11 +15,11 @@ type Props = {
 
 /** The number of bottles: a field, and two buttons that change it by one. */
 export function Quantity({ id, label, value, least = 1, available, onChange }: Props) {
-  const [typed, setTyped] = useState<string>();
+  const [input, setInput] = useState<string>();
   const text = messages.quantity;
   const isTooMany = value > available;
   const change = (next: number) => {
-    setTyped(undefined);
+    setInput(undefined);
     onChange(Math.min(MOST, Math.max(least, next)));
   };
   return (
@@ -33,15 +33,15 @@ export function Quantity({ id, label, value, least = 1, available, onChange }: P
           id={id}
           inputmode="numeric"
           autocomplete="off"
-          value={typed ?? value}
+          value={input ?? value}
           aria-invalid={isTooMany}
           aria-describedby={isTooMany ? `${id}-error` : undefined}
           onInput={({ currentTarget }) => {
-            setTyped(currentTarget.value);
+            setInput(currentTarget.value);
             const next = Number(currentTarget.value);
             if (Number.isInteger(next) && next >= least && next <= MOST) onChange(next);
           }}
-          onBlur={() => setTyped(undefined)}
+          onBlur={() => setInput(undefined)}
         />
         <button type="button" aria-label={text.more} onClick={() => change(value + 1)}>
           +

@@ -8,17 +8,17 @@ import { useAction } from "../common/useAction";
 type Props = {
   path: PathFor<"GET", { receipt: string }>;
   /** Returns the receipt that this browser has kept, which goes before that of the shop. */
-  kept?: () => string | undefined;
+  stored?: () => string | undefined;
   label: string;
   /** Is shown if the customer has no such receipt. */
   none: string;
 };
 
 /** Saves a signed receipt. It is fetched only on a click, because a whole crowd sees this button. */
-export function SaveReceipt({ path, kept, label, none }: Props) {
+export function SaveReceipt({ path, stored, label, none }: Props) {
   const { isBusy, problem, run } = useAction();
   const save = async () => {
-    const receipt = kept?.() ?? (await get(path)).receipt;
+    const receipt = stored?.() ?? (await get(path)).receipt;
     saveFile(`${shop.shopName}-receipt.txt`, "text/plain", receipt);
   };
   return (

@@ -2,14 +2,14 @@ import { useEffect } from "preact/hooks";
 import { messages } from "../messages";
 import { Page } from "../common/Page";
 import { go } from "../common/router";
-import { away } from "../common/session";
+import { outage } from "../common/session";
 import type { Loaded } from "../common/useLoaded";
 import { logInFirst, adultCheck } from "../common/user";
 import { NotFoundPage } from "./NotFoundPage";
 
 /** Shown instead of a page while its data is loading, or if it cannot be loaded. */
 export function Unloaded({ loaded }: { loaded: Loaded<unknown> }) {
-  const isAway = away.use();
+  const isUnavailable = outage.use();
   const isForUsers = loaded.problem?.code === "UNAUTHENTICATED";
   const isForAdults = loaded.problem?.code === "ADULT_CHECK_REQUIRED";
   useEffect(() => {
@@ -18,12 +18,12 @@ export function Unloaded({ loaded }: { loaded: Loaded<unknown> }) {
   }, [isForUsers, isForAdults]);
 
   if (loaded.problem && !isForUsers && !isForAdults) return <NotFoundPage />;
-  if (isAway) return <AwayPage />;
+  if (isUnavailable) return <UnavailablePage />;
   return <main id="main" class="page" aria-busy="true" />;
 }
 
-function AwayPage() {
-  const text = messages.away;
+function UnavailablePage() {
+  const text = messages.unavailable;
   return (
     <Page title={text.title} class="message">
       <h1>{text.title}</h1>

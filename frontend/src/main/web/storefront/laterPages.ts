@@ -62,7 +62,7 @@ export { FacetChoices } from "../common/FacetChoices";
 export { AllocationCard } from "./allocation/AllocationCard";
 export { OpenAllocations } from "./allocation/AllocationsPage";
 export { Admitted } from "./release/Admitted";
-export { Aftermath } from "./release/Aftermath";
+export { ReleaseResults } from "./release/ReleaseResults";
 export { Choice } from "./release/Choice";
 export { InLottery, LotReceipt } from "./release/InLottery";
 export { FoodFacts } from "./wine/FoodFacts";

@@ -45,8 +45,8 @@ export function useFulfilmentChoice(
   const places = [...(stores ?? []).map(({ id }) => id), ...(offered.delivery ? [DELIVERY] : [])];
   // Without the saved choices, a default could be the opposite of what the customer expects.
   const fallback = stores && !(start?.saved.isUnknown && places.length > 1) ? places[0] : undefined;
-  const typed = (isOrder && goods.fulfilment) || draft;
-  const place = [choice, placeOf(typed), placeOf(start?.saved.fulfilment), fallback].find(
+  const entered = (isOrder && goods.fulfilment) || draft;
+  const place = [choice, placeOf(entered), placeOf(start?.saved.fulfilment), fallback].find(
     (it) => it && places.includes(it),
   );
   // An order keeps the prices under which it was placed.
@@ -90,7 +90,7 @@ export function useFulfilmentChoice(
           {place === DELIVERY && (
             <PricedAddress
               pricing={pricing}
-              present={typed?.address && typed}
+              present={entered?.address && entered}
               recipient={start?.recipient ?? user.get()?.name}
             />
           )}

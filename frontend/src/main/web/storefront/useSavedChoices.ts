@@ -6,7 +6,7 @@ export type SavedChoices = ReturnType<typeof useSavedChoices>;
 
 /** Loads the choices of the customer's recent orders, which every checkout preselects. */
 export function useSavedChoices(isNeeded: boolean) {
-  const { data, problem, isAway } = useLoaded(
+  const { data, problem, isUnavailable } = useLoaded(
     isNeeded ? apiPath("/api/orders", { size: 20 }) : undefined,
   );
   const recent = data?.content ?? [];
@@ -16,7 +16,7 @@ export function useSavedChoices(isNeeded: boolean) {
   return {
     isUnknown,
     /** A checkout does not wait for retries, because a payment deadline may be running. */
-    isLoading: isUnknown && !problem && !isAway,
+    isLoading: isUnknown && !problem && !isUnavailable,
     fulfilment: last?.fulfilment,
     method: last?.offlinePayment?.method,
     /** The shop's minimum age, if the customer has confirmed it with an earlier order. */

@@ -6,7 +6,7 @@ import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
 import { day, longDay, money, number, time } from "../../common/format";
 import { itemsOf } from "../../common/sales";
-import { instantOf, minuteOf } from "../typedTime";
+import { instantOf, minuteOf } from "../timeInput";
 import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
@@ -137,7 +137,7 @@ export function AllocationPage({ id }: { id: string }) {
         }
       >
         <Failure of={problem} />
-        {shares.isAway && <p role="status">{text.partAway}</p>}
+        {shares.isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
         {shares.data &&
           (hasEditor ? (
             <ListEditor
@@ -249,7 +249,7 @@ function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean
         <ConfirmButton
           label={words.openNow}
           title={words.openTitle}
-          keep={text.keep}
+          cancelLabel={text.keep}
           action={send("open")}
         />
       )}
@@ -257,7 +257,7 @@ function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean
         <ConfirmButton
           label={words.close}
           title={words.closeTitle}
-          keep={text.keep}
+          cancelLabel={text.keep}
           action={send("close")}
         >
           <p>{words.closeDetail}</p>
@@ -300,7 +300,7 @@ function Changes({ allocation, item, reload }: ItemProps) {
         <Action
           title={words.give}
           button={words.giveNow}
-          done={words.givenNow}
+          successMessage={words.givenNow}
           isCumulative
           action={async ({ email, quantity }: Fields<"email" | "quantity">) => {
             const body = { email, quantity: Number(quantity) };
@@ -319,7 +319,7 @@ function Changes({ allocation, item, reload }: ItemProps) {
       <Action
         title={words.chooseLeftover}
         button={text.save}
-        done={text.saved}
+        successMessage={text.saved}
         action={async ({ leftover }) => {
           await call("PUT", apiPath("/api/allocations/{id}/leftover", { id, productId }), {
             body: leftoverOf(leftover!),
@@ -330,7 +330,7 @@ function Changes({ allocation, item, reload }: ItemProps) {
         <LeftoverChoice of={item} />
       </Action>
       {isRunning(item) && (
-        <Action title={words.change} button={text.save} done={text.saved} action={change}>
+        <Action title={words.change} button={text.save} successMessage={text.saved} action={change}>
           <Field
             key={quantity}
             name="quantity"
@@ -366,7 +366,7 @@ function SharedChanges({ allocation, reload }: Props) {
       <Action
         title={words.changeMessage}
         button={text.save}
-        done={words.messageSaved}
+        successMessage={words.messageSaved}
         action={async ({ message }) => {
           await call("PATCH", apiPath("/api/sales/{id}", { id }), {
             body: { message: message || null },
@@ -380,7 +380,7 @@ function SharedChanges({ allocation, reload }: Props) {
         <Action
           title={text.settings.methods.choose}
           button={text.save}
-          done={text.saved}
+          successMessage={text.saved}
           action={async (fields) => {
             await call("PATCH", apiPath("/api/sales/{id}", { id }), {
               body: { paymentMethods: methodsOf(fields) },

@@ -8,7 +8,7 @@ import { Rows } from "../Rows";
 import { text } from "../text";
 import paths from "../paths.json";
 
-const LOOKS: Partial<Record<Allocation["status"], string>> = {
+const BADGES: Partial<Record<Allocation["status"], string>> = {
   SHORT: "danger",
   OPEN: "success",
   KEPT: "warning",
@@ -23,7 +23,7 @@ export const AllocationState = ({
   status === "OPEN" && totals?.customers === 0 ? (
     <span class="badge warning">{text.allocation.noList}</span>
   ) : (
-    <span class={`badge ${LOOKS[status] ?? ""}`}>{text.allocation.states[status]}</span>
+    <span class={`badge ${BADGES[status] ?? ""}`}>{text.allocation.states[status]}</span>
   );
 
 export function AllocationsPage() {

@@ -16,7 +16,7 @@ import { CreateAccounts, ListFromGroup } from "./ListFromCustomers";
 import { isRunning } from "./isRunning";
 import { WineColumns } from "./Shares";
 
-const TYPING_PAUSE = 400;
+const DEBOUNCE_MILLIS = 400;
 const CSV = { "Content-Type": "text/csv" };
 
 const cellOf = (it: string) => (it.includes('"') ? `"${it.replaceAll('"', '""')}"` : it);
@@ -143,7 +143,7 @@ export function ListEditor({ allocation, shares, saved }: Props) {
  * @param round the same list is checked again when this changes
  */
 function useChecked(id: string, list: string, round: number) {
-  const [answer, setAnswer] = useState<{ of: string; rows?: CheckedRow[]; problem?: Problem }>();
+  const [answer, setResult] = useState<{ of: string; rows?: CheckedRow[]; problem?: Problem }>();
   useEffect(() => {
     if (!list.trim()) return;
     let isCurrent = true;
@@ -164,8 +164,8 @@ function useChecked(id: string, list: string, round: number) {
     };
     const timer = setTimeout(async () => {
       const result = await check();
-      if (isCurrent) setAnswer({ of: list, ...result });
-    }, TYPING_PAUSE);
+      if (isCurrent) setResult({ of: list, ...result });
+    }, DEBOUNCE_MILLIS);
     return () => {
       isCurrent = false;
       clearTimeout(timer);
@@ -178,7 +178,7 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
   const { isBusy, problem, run } = useAction();
   const words = text.allocation;
   const good = rows.filter(({ fault }) => !fault);
-  const wrong = rows.filter(({ fault }) => fault);
+  const invalid = rows.filter(({ fault }) => fault);
   const items = itemsOf(allocation);
   const sums = items.flatMap((item, index) =>
     isRunning(item)
@@ -222,7 +222,7 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
           ))}
         </div>
       </div>
-      {wrong.length > 0 && <p class="notice danger">{words.leftOut({ count: wrong.length })}</p>}
+      {invalid.length > 0 && <p class="notice danger">{words.leftOut({ count: invalid.length })}</p>}
       {dropped > 0 && <p class="notice danger">{words.dropped({ count: dropped })}</p>}
       <Table label={words.preview}>
         <thead>
@@ -236,7 +236,7 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
           </tr>
         </thead>
         <tbody>
-          {[...wrong, ...good].map(({ row, email, name, quantities, fault }) => (
+          {[...invalid, ...good].map(({ row, email, name, quantities, fault }) => (
             <tr key={row}>
               <td class="amount">{row}</td>
               <td>{email}</td>

@@ -61,7 +61,7 @@ export function CreateAccounts({
     // those of the list.
     const lines = Array.from({ length: missing.at(-1)!.row }, () => "");
     for (const { row, email } of missing) lines[row - 1] = email;
-    const answer = await call(
+    const response = await call(
       "POST",
       apiPath("/api/users/imports", { titleRow: 0, columns: "email:1" }),
       {
@@ -69,7 +69,7 @@ export function CreateAccounts({
         headers: { "Content-Type": "application/octet-stream" },
       },
     );
-    setReport(answer);
+    setReport(response);
     created();
   };
   return (

@@ -1,14 +1,14 @@
 import { useState } from "preact/hooks";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
-import { eveningIn, instantOf, thisMinute } from "../typedTime";
+import { eveningIn, instantOf, thisMinute } from "../timeInput";
 import { postOnce } from "../../common/postOnce";
 import { go } from "../../common/router";
 import { useAction } from "../../common/useAction";
 import { Board } from "../Board";
 import paths from "../paths.json";
 import { ItemFields, NameAndMinimum } from "../release/ItemFields";
-import { itemOf, typedPlanOf, type TypedPlan } from "../release/plan";
+import { itemOf, planValuesOf, type PlanValues } from "../release/plan";
 import { NewStory, storyOf } from "../release/SaleStory";
 import { nameOf } from "../release/useWine";
 import { Section } from "../Section";
@@ -19,21 +19,21 @@ import { MessageField } from "./MessageField";
 
 export function NewAllocationPage() {
   const { isBusy, problem, run } = useAction();
-  const [typed, setTyped] = useState<TypedPlan>(() => ({ ...typedPlanOf(), kind: "ALLOCATION" }));
+  const [formValues, setValues] = useState<PlanValues>(() => ({ ...planValuesOf(), kind: "ALLOCATION" }));
   const form = {
-    typed,
-    change: (values: Partial<TypedPlan>) => setTyped((before) => ({ ...before, ...values })),
+    formValues,
+    change: (values: Partial<PlanValues>) => setValues((before) => ({ ...before, ...values })),
   };
   const words = text.allocation;
   const plan = async (fields: Record<string, string>) => {
     const { startsAt, endsAt, leftover, message } = fields;
     const { id } = await postOnce("/api/sales", {
       kind: "ALLOCATION",
-      name: await nameOf(typed),
-      items: typed.items
+      name: await nameOf(formValues),
+      items: formValues.items
         .map(itemOf)
         .map(({ productId, quantity, price }) => ({ productId, quantity, price })),
-      minimumBottles: Number(typed.minimumBottles),
+      minimumBottles: Number(formValues.minimumBottles),
       // The time is cut to the minute, so that a repeated request has the same body and keeps its
       // idempotency key.
       startsAt: instantOf(startsAt || thisMinute()),

@@ -13,13 +13,13 @@ import { DraftForm } from "./DraftForm";
 import { Preview } from "./Preview";
 import { Progress, SendForm } from "./Sending";
 
-const pace = ({ status, waiting }: Announcement) =>
+const pollInterval = ({ status, waiting }: Announcement) =>
   status === "SCHEDULED" || status === "SENDING" || waiting > 0 ? 2_000 : undefined;
 
 /** An announcement: its draft, its email, and its sending. */
 export function AnnouncementPage({ id }: { id: string }) {
   const path = apiPath("/api/announcements/{id}", { id });
-  const { data: it, problem, reload } = useLoaded(path, pace);
+  const { data: it, problem, reload } = useLoaded(path, pollInterval);
   const [isEdited, setEdited] = useState(false);
   const [saves, setSaves] = useState(0);
   if (problem) return <Board title={text.notFound} />;

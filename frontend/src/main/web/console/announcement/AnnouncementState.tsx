@@ -2,7 +2,7 @@ import { language, type ByLanguage } from "../../common/language";
 import type { Announcement } from "../api";
 import { text } from "../text";
 
-const LOOKS = {
+const BADGES = {
   DRAFT: "",
   SCHEDULED: "warning",
   SENDING: "warning",
@@ -11,7 +11,7 @@ const LOOKS = {
 } satisfies Record<Announcement["status"], string>;
 
 export const AnnouncementState = ({ of: { status } }: { of: Announcement }) => (
-  <span class={`badge ${LOOKS[status]}`}>{text.announcement.states[status]}</span>
+  <span class={`badge ${BADGES[status]}`}>{text.announcement.states[status]}</span>
 );
 
 export const subjectOf = ({ subject }: { subject: ByLanguage }) =>

@@ -14,9 +14,9 @@ import { text } from "../text";
 /** Shows the email of an announcement in each language, and sends it as a test. */
 export function Preview({ id }: { id: string }) {
   const [chosen, choose] = useState(language);
-  const shown = chosen.toUpperCase() as Api["NewAnnouncementTest"]["language"];
+  const previewLanguage = chosen.toUpperCase() as Api["NewAnnouncementTest"]["language"];
   const { data, problem } = useLoaded(
-    apiPath("/api/announcements/{id}/preview", { id, language: shown }),
+    apiPath("/api/announcements/{id}/preview", { id, language: previewLanguage }),
   );
   const words = text.announcement;
   return (
@@ -36,18 +36,18 @@ export function Preview({ id }: { id: string }) {
             <strong>{data.subject}</strong>
           </p>
           <iframe
-            key={shown}
+            key={previewLanguage}
             class="email-preview"
             title={words.email}
-            src={apiPath("/api/announcements/{id}/email", { id, language: shown })}
+            src={apiPath("/api/announcements/{id}/email", { id, language: previewLanguage })}
           />
           <Action
             title={words.test}
             button={words.sendTest}
-            done={words.testSent}
+            successMessage={words.testSent}
             action={({ address }: Fields<"address">) =>
               call("POST", apiPath("/api/announcements/{id}/tests", { id }), {
-                body: { address, language: shown },
+                body: { address, language: previewLanguage },
               })
             }
           >

@@ -6,7 +6,7 @@ import { ConfirmButton } from "../../common/ConfirmButton";
 import { Failure } from "../../common/Failure";
 import { Field } from "../../common/Field";
 import { deadline, duration } from "../../common/format";
-import { instantOf } from "../typedTime";
+import { instantOf } from "../timeInput";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -52,8 +52,8 @@ function EstimateText({ of: it }: { of: Estimate }) {
 
 /** Sends a draft now, or at a chosen time. */
 export function SendForm({ id, reload }: { id: string } & Reload) {
-  const [typed, setTyped] = useState("");
-  const sendAt = typed ? instantOf(typed) : undefined;
+  const [input, setInput] = useState("");
+  const sendAt = input ? instantOf(input) : undefined;
   const { data: estimate, problem } = useEstimate(id, sendAt);
   const words = text.announcement;
   return (
@@ -62,7 +62,7 @@ export function SendForm({ id, reload }: { id: string } & Reload) {
         type="datetime-local"
         label={words.sendAt}
         hint={words.sendAtHint}
-        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+        onInput={({ currentTarget }) => setInput(currentTarget.value)}
       />
       <Failure of={problem} />
       {estimate && (
@@ -72,7 +72,7 @@ export function SendForm({ id, reload }: { id: string } & Reload) {
             <ConfirmButton
               label={sendAt ? words.schedule : words.sendNow}
               title={sendAt ? words.scheduleTitle({ at: deadline(sendAt) }) : words.sendTitle}
-              keep={text.keep}
+              cancelLabel={text.keep}
               class="primary"
               action={async () => {
                 await call("PUT", apiPath("/api/announcements/{id}/sending", { id }), {
@@ -122,7 +122,7 @@ export function Progress({ of: it, reload }: { of: Announcement } & Reload) {
           <ConfirmButton
             label={words.stop}
             title={words.stopTitle}
-            keep={text.keep}
+            cancelLabel={text.keep}
             class="danger"
             action={stop}
           >

@@ -3,7 +3,7 @@ import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Field, type Fields } from "../../common/Field";
 import { money } from "../../common/format";
-import { call, Refused } from "../../common/session";
+import { call, RejectedError } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Action } from "../Action";
 import { CustomerName } from "../customer/CustomerName";
@@ -31,7 +31,7 @@ export function AssignTransfer({ transfer, reload }: Props) {
       await reload();
       return recorded;
     } catch (error) {
-      if (error instanceof Refused) setEffect(error.problem.effect);
+      if (error instanceof RejectedError) setEffect(error.problem.effect);
       throw error;
     }
   };
@@ -45,7 +45,7 @@ export function AssignTransfer({ transfer, reload }: Props) {
       button={text.offline.recordNow}
       onOpen={() => setOpen(true)}
       action={assign}
-      done={({ orderId }) => words.assigned({ order: shortId(orderId!) })}
+      successMessage={({ orderId }) => words.assigned({ order: shortId(orderId!) })}
     >
       <p>
         <strong>
@@ -77,8 +77,8 @@ type ChoiceProps = { amount: number; chosen: Order | undefined; onChoose: (order
 
 /** Offers the orders that await this amount, or those that staff search for. */
 function OrderChoice({ amount, chosen, onChoose }: ChoiceProps) {
-  const [typed, setTyped] = useState("");
-  const q = typed.trim();
+  const [input, setInput] = useState("");
+  const q = input.trim();
   const isEmail = q.includes("@");
   const isComplete = /@.+\..{2}/.test(q) || (!isEmail && q.replaceAll(" ", "").length >= 8);
   const users = useLoaded(isEmail && isComplete ? apiPath("/api/users", { email: q }) : "").data;
@@ -107,9 +107,9 @@ function OrderChoice({ amount, chosen, onChoose }: ChoiceProps) {
         type="search"
         label={text.offline.findTransfer}
         hint={words.searchHint}
-        value={typed}
+        value={input}
         onInput={({ currentTarget }) => {
-          setTyped(currentTarget.value);
+          setInput(currentTarget.value);
           onChoose();
         }}
         // No text passes these checks, so the form cannot be sent while there is no order to choose.

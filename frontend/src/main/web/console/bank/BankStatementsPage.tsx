@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { call } from "../../common/session";
-import { forgetAnswers, useLoaded } from "../../common/useLoaded";
+import { clearCache, useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
 import { FileImport, type ChosenFile } from "../FileImport";
 import { clearOutcome } from "../Outcome";
@@ -27,7 +27,7 @@ export function BankStatementsPage() {
   const reload = async () => {
     await Promise.all([matched, unmatched, notCounted].map((it) => it.reload()));
     // The list of decided transfers starts afresh. From the cache, it would hold the new ones back.
-    forgetAnswers();
+    clearCache();
     setChanges((before) => before + 1);
   };
   return (
@@ -50,9 +50,9 @@ const isCamt = async (file: File) =>
 function Upload({ hasMatches, reload }: { hasMatches: boolean; reload: () => Promise<void> }) {
   const [uploaded, setUploaded] = useState<Api["UploadedStatement"]>();
   const upload = async ({ body, headers }: Omit<ChosenFile, "query">, query = {}) => {
-    const answer = await call("POST", apiPath("/api/bank-statements", query), { body, headers });
+    const response = await call("POST", apiPath("/api/bank-statements", query), { body, headers });
     await reload();
-    setUploaded(answer);
+    setUploaded(response);
   };
   return (
     <Section title={words.upload}>
@@ -98,9 +98,9 @@ function Summary(uploaded: Api["UploadedStatement"]) {
   const counts = COUNTS.filter((kind) => uploaded[kind] > 0).map((kind) =>
     summary[kind]({ count: uploaded[kind] }),
   );
-  const needsLook = otherAccounts.length > 0 || tooOld + secondTexts + heldOrders > 0;
+  const needsReview = otherAccounts.length > 0 || tooOld + secondTexts + heldOrders > 0;
   return (
-    <p class={`notice ${needsLook ? "warning" : "success"}`} role="alert">
+    <p class={`notice ${needsReview ? "warning" : "success"}`} role="alert">
       {[
         summary.added({ count: matched + unmatched + notCounted }),
         ...counts,

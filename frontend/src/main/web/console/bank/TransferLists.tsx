@@ -40,9 +40,9 @@ export function MatchedTransfers({ loaded, reload }: Props) {
   const ticked = all.filter(isTicked);
   const record = async () => {
     const transfers = ticked.map((it) => ({ id: it.id, orderId: it.orderId!, accept: it.effect! }));
-    const answer = await call("POST", "/api/bank-transfers/confirmations", { body: { transfers } });
+    const response = await call("POST", "/api/bank-transfers/confirmations", { body: { transfers } });
     await reload();
-    showOutcome(outcomeOf(answer, words.recorded));
+    showOutcome(outcomeOf(response, words.recorded));
   };
   return (
     <List
@@ -85,8 +85,8 @@ export function OtherTransfers({
   of: state,
   ...list
 }: Props & { of: "UNMATCHED" | "NOT_COUNTED" }) {
-  const { data, problem, isAway } = list.loaded;
-  if (!data?.content.length && !problem && !isAway) return null;
+  const { data, problem, isUnavailable } = list.loaded;
+  if (!data?.content.length && !problem && !isUnavailable) return null;
   return (
     <List title={words.lists[state]} detail={words.details[state]} {...list}>
       {data && data.content.length > 1 && <DismissAll of={data.content} reload={list.reload} />}
@@ -104,7 +104,7 @@ type ListProps = Props & {
 };
 
 function List({ title, detail, none, loaded, reload, tick, children }: ListProps) {
-  const { data, problem, isAway } = loaded;
+  const { data, problem, isUnavailable } = loaded;
   const { content = [], page } = data ?? {};
   return (
     <Section title={title} aside={page && <span class="soft">{number(page.totalElements)}</span>}>
@@ -156,8 +156,8 @@ function List({ title, detail, none, loaded, reload, tick, children }: ListProps
         </div>
       )}
       <Failure of={problem} />
-      {isAway ? (
-        <p role="status">{text.partAway}</p>
+      {isUnavailable ? (
+        <p role="status">{text.serviceUnavailable}</p>
       ) : (
         data && content.length === 0 && <p class="soft">{none}</p>
       )}
@@ -283,7 +283,7 @@ const DismissAll = ({ of, reload }: Reload & { of: Transfer[] }) => (
       await reload();
       return outcome;
     }}
-    done={(outcome) => outcome}
+    successMessage={(outcome) => outcome}
   >
     <p>{words.dismissDetail({ count: of.length })}</p>
   </Action>
@@ -302,13 +302,13 @@ async function reopen(id: string) {
 /** Says how many transfers were decided, and why the others were left out. */
 function outcomeOf(
   { transfers }: Api["TransferResults"],
-  done: (values: { count: number }) => string,
+  successText: (values: { count: number }) => string,
 ) {
   const left = transfers.filter(({ result }) => result !== "DONE" && result !== "UNCHANGED");
   const problems: Record<string, unknown> = text.problems;
   const reasons = left.map(({ result }) => problems[result] ?? words.changed);
   return [
-    left.length < transfers.length && done({ count: transfers.length - left.length }),
+    left.length < transfers.length && successText({ count: transfers.length - left.length }),
     left.length > 0 && words.leftOut({ count: left.length }),
     ...new Set(reasons),
   ]

@@ -2,7 +2,7 @@ import type { Api } from "../../common/api";
 import { day, money } from "../../common/format";
 import { shop } from "../../common/shop";
 import { text } from "../text";
-import { instantOf } from "../typedTime";
+import { instantOf } from "../timeInput";
 
 export type Transfer = Api["BankTransferView"];
 

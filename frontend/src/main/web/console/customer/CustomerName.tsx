@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
-import { Away, get, Refused } from "../../common/session";
+import { UnavailableError, get, RejectedError } from "../../common/session";
 import { text } from "../text";
 
 const UNKNOWN = "–";
@@ -23,8 +23,8 @@ async function load(id: string): Promise<string> {
   try {
     return (await retryWhenLimited(() => get(apiPath("/api/users/{id}", { id })))).name;
   } catch (error) {
-    if (error instanceof Refused && error.problem.status === 404) return text.hasLeft;
-    if (!(error instanceof Refused || error instanceof Away)) throw error;
+    if (error instanceof RejectedError && error.problem.status === 404) return text.hasLeft;
+    if (!(error instanceof RejectedError || error instanceof UnavailableError)) throw error;
     // The next page that shows this customer asks again.
     names.delete(id);
     return UNKNOWN;

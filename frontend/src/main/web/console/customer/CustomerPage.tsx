@@ -14,13 +14,13 @@ import { Since } from "../Since";
 import { may } from "../staff";
 import { text } from "../text";
 import { CustomerActions, CustomerRecord, Unclaimed, useRecord } from "./CustomerRecord";
-import { OrderForCaller } from "./OrderForCaller";
-import { lookOf, stepsOf, storyOf, verdictOf } from "./story";
+import { PhoneOrder } from "./PhoneOrder";
+import { badgeOf, stepsOf, storyOf, verdictOf } from "./story";
 import { useTitles } from "../order/lineTitles";
 import { FormerContact } from "./FormerContact";
 import { UnpaidLimit } from "./UnpaidLimit";
 
-const PACE = 5_000;
+const POLL_MILLIS = 5_000;
 const words = text.customers;
 
 /** Everything that staff need to know while a customer is on the phone. */
@@ -28,12 +28,12 @@ export function CustomerPage({ id }: { id: string }) {
   const {
     data: user,
     problem,
-    isAway,
+    isUnavailable,
     reload,
-  } = useLoaded(apiPath("/api/users/{id}", { id }), () => PACE);
+  } = useLoaded(apiPath("/api/users/{id}", { id }), () => POLL_MILLIS);
   const record = useRecord(user?.id);
   const [placed, setPlaced] = useState(0);
-  if (!user && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
+  if (!user && !problem && !isUnavailable) return <main id="main" class="page" aria-busy="true" />;
   const isUnconfirmed = user && !user.emailConfirmed && !user.unclaimed;
   return (
     <Board
@@ -73,7 +73,7 @@ export function CustomerPage({ id }: { id: string }) {
           {
             title: text.state,
             cell: (order) => (
-              <span class={`badge ${lookOf(order)}`}>
+              <span class={`badge ${badgeOf(order)}`}>
                 {order.refunded ? text.orderRefunded : text.orderStates[order.status]}
               </span>
             ),
@@ -92,7 +92,7 @@ export function CustomerPage({ id }: { id: string }) {
         isPaged
       />
       {user?.emailConfirmed && (
-        <OrderForCaller customer={user} onPlaced={() => setPlaced(placed + 1)} />
+        <PhoneOrder customer={user} onPlaced={() => setPlaced(placed + 1)} />
       )}
       {user && (
         <Rows
@@ -123,9 +123,9 @@ function Line({ of: line }: { of: Saga["lines"][number] }) {
 }
 
 function Participations({ of }: { of: string }) {
-  const { data, isAway } = useLoaded(
+  const { data, isUnavailable } = useLoaded(
     apiPath("/api/customers/{id}/participations", { id: of }),
-    () => PACE,
+    () => POLL_MILLIS,
   );
   return (
     <Section title={words.sales} span={8}>
@@ -134,7 +134,7 @@ function Participations({ of }: { of: string }) {
           <ParticipationSummary key={participation.saleId} participation={participation} />
         ))}
       </ul>
-      {isAway && <p role="status">{text.partAway}</p>}
+      {isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
       {data?.length === 0 && <p class="soft">{words.noSales}</p>}
     </Section>
   );
@@ -181,9 +181,9 @@ function ParticipationSummary({ participation }: { participation: Participation 
 }
 
 function Coupons({ of }: { of: string }) {
-  const { data, isAway } = useLoaded(
+  const { data, isUnavailable } = useLoaded(
     apiPath("/api/customers/{id}/claims", { id: of }),
-    () => 3 * PACE,
+    () => 3 * POLL_MILLIS,
   );
   return (
     <Section title={text.areas.coupons} span={4}>
@@ -207,7 +207,7 @@ function Coupons({ of }: { of: string }) {
           </li>
         ))}
       </ul>
-      {isAway && <p role="status">{text.partAway}</p>}
+      {isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
       {data?.length === 0 && <p class="soft">{words.noCoupons}</p>}
     </Section>
   );

@@ -7,11 +7,11 @@ import { date, money, number } from "../../common/format";
 import type { User } from "../../common/user";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { forgetAnswers, useLoaded } from "../../common/useLoaded";
+import { clearCache, useLoaded } from "../../common/useLoaded";
 import { Action, MoreActions } from "../Action";
 import { DeleteButton } from "../DeleteButton";
 import { Fact } from "../Fact";
-import { goWith } from "../Outcome";
+import { goWithMessage } from "../Outcome";
 import { Section } from "../Section";
 import { mayCall } from "../staff";
 import { text } from "../text";
@@ -51,7 +51,7 @@ export function CustomerRecord({ of: user, loaded }: RecordProps) {
           {consentAt ? words.since({ day: date(consentAt) }) : words.noConsent}
         </Fact>
       </dl>
-      {loaded.isAway && <p role="status">{text.partAway}</p>}
+      {loaded.isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
       {record && (
         <>
           {record.groups.length > 0 && (
@@ -120,7 +120,7 @@ export function CustomerActions({ of: user, loaded, reload }: Props & RecordProp
           <ConfirmButton
             label={words.withdraw}
             title={words.withdrawTitle({ name: user.name })}
-            keep={text.keep}
+            cancelLabel={text.keep}
             action={() =>
               call("DELETE", apiPath("/api/users/{id}/marketing-consent", { id: user.id })).then(
                 changed,
@@ -147,14 +147,14 @@ function BlockButton({ of: { id, name }, isBlocked, reload }: Props & { isBlocke
     <ConfirmButton
       label={words.unblock}
       title={words.unblockTitle({ name })}
-      keep={text.keep}
+      cancelLabel={text.keep}
       action={() => call("DELETE", path).then(reload)}
     />
   ) : (
     <ConfirmButton
       label={words.block}
       title={words.blockTitle({ name })}
-      keep={text.keep}
+      cancelLabel={text.keep}
       action={(body: Fields<"reason">) => call("PUT", path, { body }).then(reload)}
     >
       <p>{words.blockDetail}</p>
@@ -166,14 +166,14 @@ function BlockButton({ of: { id, name }, isBlocked, reload }: Props & { isBlocke
 function EraseButton({ of: { id, name } }: { of: User }) {
   const erase = async () => {
     await call("POST", apiPath("/api/users/{id}/erasure", { id }));
-    forgetAnswers();
-    goWith("/console/customers", text.undo.done({ name }));
+    clearCache();
+    goWithMessage("/console/customers", text.undo.done({ name }));
   };
   return (
     <ConfirmButton
       label={words.erase}
       title={words.eraseTitle({ name })}
-      keep={text.keep}
+      cancelLabel={text.keep}
       action={erase}
     >
       <p>{words.eraseDetail}</p>

@@ -61,8 +61,8 @@ function Found({ q }: { q: string }) {
   // Orders are not searched if the text is a customer's name or email address.
   const mayBeOrder = !q.includes("@") && (/\d/.test(q) || accounts.data?.length === 0);
   const orders = useLoaded(mayBeOrder ? ordersPath : undefined);
-  const asked = mayBeOrder ? [accounts, recipients, orders] : [accounts, recipients];
-  const problem = asked.find((it) => it.problem)?.problem;
+  const searches = mayBeOrder ? [accounts, recipients, orders] : [accounts, recipients];
+  const problem = searches.find((it) => it.problem)?.problem;
   const lists = [accounts, recipients];
   const found = new Map<string, Partial<FoundCustomer>>(
     [...(accounts.data ?? []), ...(recipients.data ?? [])].map((it) => [it.id, it]),
@@ -70,8 +70,8 @@ function Found({ q }: { q: string }) {
   const hasOrders = !!orders.data?.content.length;
 
   function status() {
-    if (asked.some(({ isAway }) => isAway)) return text.partAway;
-    if (!asked.every(({ data }) => data)) return !problem && text.checking;
+    if (searches.some(({ isUnavailable }) => isUnavailable)) return text.serviceUnavailable;
+    if (!searches.every(({ data }) => data)) return !problem && text.checking;
     if (found.size === 0) return words.none;
     return lists.some(({ data }) => data?.length === FOUND_MAX) && words.more;
   }

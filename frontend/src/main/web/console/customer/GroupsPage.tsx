@@ -18,7 +18,7 @@ const Name = ({ value = "" }) => (
 
 /** Creates, renames and deletes the merchant's groups of customers. */
 export function GroupsPage() {
-  const { data: groups, isAway, reload } = useGroups();
+  const { data: groups, isUnavailable, reload } = useGroups();
   const [outcome, setOutcome] = useState("");
   const invite = async (id: string, name: string, includeRefusing: boolean) => {
     const counts = await call(
@@ -68,7 +68,7 @@ export function GroupsPage() {
                     <ConfirmButton
                       label={words.invite}
                       title={words.inviteTitle({ name })}
-                      keep={words.notNow}
+                      cancelLabel={words.notNow}
                       action={(fields) => invite(id, name, "includeRefusing" in fields)}
                     >
                       <p>{words.inviteDetail}</p>
@@ -80,7 +80,7 @@ export function GroupsPage() {
                     <ConfirmButton
                       label={words.rename}
                       title={words.renameTitle({ name })}
-                      keep={text.keep}
+                      cancelLabel={text.keep}
                       action={(body: Fields<"name">) =>
                         call("PUT", apiPath("/api/customer-groups/{id}", { id }), { body }).then(
                           reload,
@@ -92,7 +92,7 @@ export function GroupsPage() {
                     <ConfirmButton
                       label={text.undo.delete}
                       title={text.undo.title({ name })}
-                      keep={text.keep}
+                      cancelLabel={text.keep}
                       action={() =>
                         call("DELETE", apiPath("/api/customer-groups/{id}", { id })).then(reload)
                       }
@@ -108,7 +108,7 @@ export function GroupsPage() {
         <p role="status" class={outcome && "notice success"}>
           {outcome}
         </p>
-        {isAway && <p role="status">{text.partAway}</p>}
+        {isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
         {groups?.length === 0 && <p class="soft">{words.none}</p>}
       </Section>
     </Board>

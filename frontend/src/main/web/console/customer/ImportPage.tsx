@@ -31,7 +31,7 @@ export function ImportPage() {
   const [outcome, setOutcome] = useState<Outcome>();
   const groups = useGroups();
   const id = useId();
-  const forget = () => setOutcome(undefined);
+  const reset = () => setOutcome(undefined);
 
   const check = async ({ query, body, headers }: ChosenFile, inputs: Record<string, string>) => {
     const chosen = { ...query, ...entered(new URLSearchParams(inputs), OPTIONS) };
@@ -50,7 +50,7 @@ export function ImportPage() {
           fields={words.fields}
           button={words.check}
           action={check}
-          onChange={forget}
+          onChange={reset}
           staysOpen
         >
           <Field
@@ -59,7 +59,7 @@ export function ImportPage() {
             hint={words.groupHint}
             list={`${id}-groups`}
             maxLength={60}
-            onInput={forget}
+            onInput={reset}
           />
           <datalist id={`${id}-groups`}>
             {groups.data?.map(({ name }) => (
@@ -68,12 +68,12 @@ export function ImportPage() {
           </datalist>
           <div class="field">
             <label for={id}>{words.language}</label>
-            <select class="input" id={id} name="locale" onChange={forget}>
+            <select class="input" id={id} name="locale" onChange={reset}>
               <option value="">{words.shopsLanguage}</option>
               <LanguageOptions />
             </select>
           </div>
-          <Statement onInput={forget} />
+          <Statement onInput={reset} />
         </FileImport>
       </Section>
       {outcome && (

@@ -12,7 +12,7 @@ import { text } from "../text";
 
 const words = text.customers;
 
-export const lookOf = (order: Order) =>
+export const badgeOf = (order: Order) =>
   hasEnded(order) || order.refunded || order.hold === "CHARGEBACK"
     ? "ended"
     : isUnpaid(order)
@@ -104,7 +104,7 @@ const bottlesIn = (orders: Order[]) =>
 /** The short answer to "Do I get a bottle?". */
 export function verdictOf(participation: Participation): [label: string, look: string] {
   const bottles = (look: string) =>
-    bottlesIn(participation.orders.filter((it) => lookOf(it) === look));
+    bottlesIn(participation.orders.filter((it) => badgeOf(it) === look));
   if (bottles("warning") > 0)
     return [words.verdicts.toPay({ units: bottles("warning") }), "warning"];
   if (bottles("success") > 0)

@@ -5,14 +5,14 @@ import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field, type Fields } from "../../common/Field";
 import { date, dayAndTime } from "../../common/format";
 import { call } from "../../common/session";
-import { forgetAnswers } from "../../common/useLoaded";
+import { clearCache } from "../../common/useLoaded";
 import { Action } from "../Action";
 import { CopyField } from "../CopyField";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { staff } from "../staff";
 import { text } from "../text";
-import { instantOf, thisMinute } from "../typedTime";
+import { instantOf, thisMinute } from "../timeInput";
 
 const ROLES = ["CELLAR", "SUPPORT", "ACCOUNTING"] as const;
 
@@ -48,7 +48,7 @@ export function Keys() {
               <ConfirmButton
                 label={words.revoke}
                 title={words.revokeTitle({ name: key.name })}
-                keep={text.keep}
+                cancelLabel={text.keep}
                 action={async () => {
                   await call("DELETE", apiPath("/api/keys/{id}", { id: key.id }));
                   update({ ...key, revokedBy: staff.get()!.name });
@@ -71,14 +71,14 @@ export const CreateKey = ({ onCreated }: { onCreated: (key: Api["CreatedApiKey"]
     isMain
     title={text.apiKeys.create}
     button={text.apiKeys.createNow}
-    done={text.apiKeys.done}
+    successMessage={text.apiKeys.done}
     isCumulative
     action={async ({ name, role, until }: Fields<"name" | "role" | "until">) => {
       const roles = ROLES.filter((each) => role.split(" ").includes(each));
       const body = { name, roles, ...(until && { expiresAt: instantOf(until) }) };
       const created = await call("POST", "/api/keys", { body });
       // The list would otherwise begin with its former rows, and keep the new key waiting.
-      forgetAnswers();
+      clearCache();
       onCreated(created);
     }}
   >

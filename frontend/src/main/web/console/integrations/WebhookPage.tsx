@@ -7,7 +7,7 @@ import { deadline, number, time } from "../../common/format";
 import { useQuery } from "../../common/router";
 import { Select } from "../../common/SearchForm";
 import { call } from "../../common/session";
-import { forgetAnswers, useLoaded } from "../../common/useLoaded";
+import { clearCache, useLoaded } from "../../common/useLoaded";
 import { Action, MoreActions } from "../Action";
 import { Board } from "../Board";
 import { DeleteButton } from "../DeleteButton";
@@ -21,7 +21,7 @@ import { formOf, NewSecret, WebhookFields, WebhookState, type Webhook } from "./
 
 const words = text.webhooks;
 
-const LOOKS = { PENDING: "", DELIVERED: "success", FAILED: "danger" };
+const BADGES = { PENDING: "", DELIVERED: "success", FAILED: "danger" };
 
 /** One webhook with the messages that were stored for it. */
 export function WebhookPage({ id }: { id: string }) {
@@ -33,7 +33,7 @@ export function WebhookPage({ id }: { id: string }) {
 
   const test = async () => {
     const sent = await call("POST", apiPath("/api/webhooks/{id}/tests", { id }));
-    forgetAnswers();
+    clearCache();
     setLastTest(sent.id);
   };
   const replaceSecret = async () => {
@@ -51,7 +51,7 @@ export function WebhookPage({ id }: { id: string }) {
               isMain
               title={words.test}
               button={words.sendNow}
-              done={words.sending}
+              successMessage={words.sending}
               action={test}
             >
               <p>{words.testDetail}</p>
@@ -62,7 +62,7 @@ export function WebhookPage({ id }: { id: string }) {
               <Action
                 title={words.sendMissing}
                 button={words.sendNow}
-                done={words.sending}
+                successMessage={words.sending}
                 action={() =>
                   call("POST", apiPath("/api/webhooks/{id}/resend", { id })).then(reload)
                 }
@@ -73,7 +73,7 @@ export function WebhookPage({ id }: { id: string }) {
             <Action
               title={words.change}
               button={text.save}
-              done={text.saved}
+              successMessage={text.saved}
               action={(fields: Fields<"name" | "url">) =>
                 call("PUT", path, { body: formOf(fields) }).then(reload)
               }
@@ -83,7 +83,7 @@ export function WebhookPage({ id }: { id: string }) {
             <Action
               title={words.replaceSecret}
               button={words.replaceNow}
-              done={words.replaced}
+              successMessage={words.replaced}
               action={replaceSecret}
             >
               <p>{words.replaceDetail}</p>
@@ -110,7 +110,7 @@ const Facts = ({ of }: { of: Webhook }) => (
   <Section title={text.state}>
     <dl class="facts wrapped">
       <Fact name={words.url}>{of.url}</Fact>
-      <Fact name={words.toldOf}>{of.topics.map((topic) => words.topics[topic]).join(", ")}</Fact>
+      <Fact name={words.topicsLabel}>{of.topics.map((topic) => words.topics[topic]).join(", ")}</Fact>
       <Fact name={words.states.PENDING}>{number(of.pending)}</Fact>
       {of.lastResult && <Fact name={words.lastResult}>{words.results[of.lastResult]}</Fact>}
       {of.failingSince && <Fact name={words.failingSince}>{deadline(of.failingSince)}</Fact>}
@@ -161,7 +161,7 @@ const columnsOf = (webhook: string): Column<Api["WebhookDelivery"]>[] => [
   },
   {
     title: text.state,
-    cell: ({ status }) => <span class={`badge ${LOOKS[status]}`}>{words.states[status]}</span>,
+    cell: ({ status }) => <span class={`badge ${BADGES[status]}`}>{words.states[status]}</span>,
   },
   {
     title: words.lastResult,
@@ -177,7 +177,7 @@ const columnsOf = (webhook: string): Column<Api["WebhookDelivery"]>[] => [
         label={text.resend}
         confirm={words.sendNow}
         title={words.resendTitle}
-        keep={text.keep}
+        cancelLabel={text.keep}
         action={() =>
           call(
             "POST",

@@ -13,7 +13,7 @@ const words = text.webhooks;
 
 /** Lists the programs that are told what happens in the shop, and adds one. */
 export function Webhooks() {
-  const { data: webhooks, isAway, reload } = useLoaded("/api/webhooks", () => 5_000);
+  const { data: webhooks, isUnavailable, reload } = useLoaded("/api/webhooks", () => 5_000);
   const [secret, setSecret] = useState("");
   const add = async (fields: Fields<"name" | "url">) => {
     setSecret((await call("POST", "/api/webhooks", { body: formOf(fields) })).secret);
@@ -28,7 +28,7 @@ export function Webhooks() {
           <Action
             title={words.add}
             button={words.addNow}
-            done={words.added}
+            successMessage={words.added}
             isCumulative
             action={add}
           >
@@ -41,7 +41,7 @@ export function Webhooks() {
           <Table label={words.title}>
             <thead>
               <tr>
-                {[words.name, words.toldOf, text.state].map((title) => (
+                {[words.name, words.topicsLabel, text.state].map((title) => (
                   <th scope="col">{title}</th>
                 ))}
                 <th scope="col" class="amount">
@@ -65,7 +65,7 @@ export function Webhooks() {
             </tbody>
           </Table>
         )}
-        {isAway && <p role="status">{text.partAway}</p>}
+        {isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
       </Section>
     </>
   );

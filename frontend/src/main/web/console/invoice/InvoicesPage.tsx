@@ -14,7 +14,7 @@ import { Runbook } from "../Runbook";
 import { Section } from "../Section";
 import { may } from "../staff";
 import { text } from "../text";
-import { thisMinute } from "../typedTime";
+import { thisMinute } from "../timeInput";
 import { INVOICE_COLUMNS } from "./columns";
 
 const words = text.invoices;

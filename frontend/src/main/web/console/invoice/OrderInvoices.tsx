@@ -29,7 +29,7 @@ export function OrderInvoices({ order }: { order: Order }) {
           <Action
             title={invoiceTexts.change}
             button={invoiceTexts.save}
-            done={invoiceTexts.saved}
+            successMessage={invoiceTexts.saved}
             action={async (fields) => {
               await saveBillingAddress(order, fields as BillingAddress);
               await reload();

@@ -93,7 +93,7 @@ export function OpeningPage() {
           </Step>
           <Step {...step("payments")}>
             <a href={paths.orderSettings}>{text.settings.methods.choose}</a>
-            <AskAgain ask={provider.reload} label={words.askProvider} />
+            <RecheckButton recheck={provider.reload} label={words.checkProvider} />
           </Step>
           <Step {...step("invoices")}>
             <a href={paths.invoiceSettings}>{words.editInvoices}</a>
@@ -101,7 +101,7 @@ export function OpeningPage() {
           <Step {...step("ageCheck")}>
             <a href={paths.orderSettings}>{words.editAgeCheck}</a>
             {settings.age.adultCheck !== "OFF" && (
-              <AskAgain ask={agency.reload} label={words.askAgency} />
+              <RecheckButton recheck={agency.reload} label={words.checkAgency} />
             )}
           </Step>
           <Step {...step("wines")}>
@@ -167,10 +167,10 @@ function TestEmailForm({ onSent }: { onSent: () => Promise<void> }) {
   );
 }
 
-function AskAgain({ ask, label }: { ask: () => Promise<void>; label: string }) {
+function RecheckButton({ recheck, label }: { recheck: () => Promise<void>; label: string }) {
   const { isBusy, run } = useAction();
   return (
-    <button class="button" type="button" aria-disabled={isBusy} onClick={() => void run(ask)}>
+    <button class="button" type="button" aria-disabled={isBusy} onClick={() => void run(recheck)}>
       {label}
     </button>
   );

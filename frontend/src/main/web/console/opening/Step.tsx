@@ -22,9 +22,9 @@ export const toDo = (finding: string, warning?: Verdict["warning"]): Verdict => 
 });
 
 /** The verdict while an answer is outstanding. `useLoaded` asks again until the service answers. */
-export const checking = ({ isAway }: { isAway: boolean }): Verdict => ({
+export const checking = ({ isUnavailable }: { isUnavailable: boolean }): Verdict => ({
   state: "checking",
-  finding: isAway ? text.away : "",
+  finding: isUnavailable ? text.unavailable : "",
 });
 
 const BADGES = { done: "badge success", toDo: "badge warning", checking: "badge" };

@@ -71,10 +71,10 @@ export function email(test: Loaded<Api["EmailTest"]>): Verdict {
       provider === "SIMULATOR" && words.simulated,
     );
   }
-  const mend = provider === "SMTP" ? words.mendSmtp : words.mendSes;
+  const fix = provider === "SMTP" ? words.fixSmtp : words.fixSes;
   return last.lastError
-    ? toDo(`${words.emailFailed({ reason: last.lastError })} ${mend}`)
-    : { state: "checking", finding: words.emailOnItsWay };
+    ? toDo(`${words.emailFailed({ reason: last.lastError })} ${fix}`)
+    : { state: "checking", finding: words.emailSending };
 }
 
 /** A provider is tested only if the shop has one and offers it. */
@@ -115,9 +115,9 @@ function ofProvider(status: Loaded<ProviderStatus>, notSetUp: string, prefix: st
     case "NOT_SET_UP":
       return toDo(notSetUp);
     case "KEY_REFUSED":
-      return toDo(words.keyRefused({ name, detail, settings: `${prefix}${provider}_…` }));
+      return toDo(words.keyRejected({ name, detail, settings: `${prefix}${provider}_…` }));
     case "NO_ANSWER":
-      return toDo(words.noAnswer({ name, detail }));
+      return toDo(words.noResponse({ name, detail }));
   }
 }
 
@@ -141,7 +141,7 @@ export function trialOrder({ gaps, settings, trialOrder: order }: Checklist) {
   switch (order.status) {
     case "PENDING":
     case "PAYING":
-      return { state: "checking", finding: words.trialOrderUnderWay } satisfies Verdict;
+      return { state: "checking", finding: words.trialOrderInProgress } satisfies Verdict;
     case "NOTPAYED":
       return toDo(
         order.paymentFailed ? words.trialPaymentFailed : words.payTrialOrder,

@@ -5,7 +5,7 @@ import { useAction } from "../../common/useAction";
 import { download } from "../download";
 import { Section } from "../Section";
 import { text } from "../text";
-import { thisMinute } from "../typedTime";
+import { thisMinute } from "../timeInput";
 
 /**
  * From this day of the month on, the form suggests the current month instead of the previous one.

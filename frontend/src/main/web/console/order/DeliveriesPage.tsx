@@ -6,7 +6,7 @@ import { Parcels } from "../../common/Parcels";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { useQuery } from "../../common/router";
 import { SearchForm } from "../../common/SearchForm";
-import { call, Refused, type Problem } from "../../common/session";
+import { call, RejectedError, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
@@ -17,7 +17,7 @@ import { Destination } from "./Destination";
 import { OrderLink, shortId } from "./OrdersPage";
 import { useOrderSearch } from "./useOrderSearch";
 
-const PACE = 5_000;
+const POLL_MILLIS = 5_000;
 
 /** The shipped orders, oldest first. Staff tick those that have arrived and record them together. */
 export function DeliveriesPage() {
@@ -29,11 +29,11 @@ export function DeliveriesPage() {
   } as const;
   const [query] = useQuery();
   const path = apiPath("/api/orders", { ...search, size: 50, exactTotal: false });
-  const list = useLoaded(atPage(path, Number(query.get("page"))), () => PACE);
+  const list = useLoaded(atPage(path, Number(query.get("page"))), () => POLL_MILLIS);
   const [ticked, setTicked] = useState<string[]>([]);
   const [delivered, setDelivered] = useState<string[]>([]);
-  const [refusals, setRefusals] = useState<Record<string, Problem>>({});
-  const [done, setDone] = useState("");
+  const [rejections, setRejections] = useState<Record<string, Problem>>({});
+  const [successMessage, setSuccessMessage] = useState("");
   const { isBusy, problem, run } = useAction();
   const open = (list.data?.content ?? [])
     .map(({ id }) => id)
@@ -49,18 +49,18 @@ export function DeliveriesPage() {
       setDelivered((before) => [...before, id]);
       return true;
     } catch (error) {
-      if (!(error instanceof Refused) || error.problem.status !== 409) throw error;
-      setRefusals((before) => ({ ...before, [id]: error.problem }));
+      if (!(error instanceof RejectedError) || error.problem.status !== 409) throw error;
+      setRejections((before) => ({ ...before, [id]: error.problem }));
       return false;
     }
   };
   const recordChosen = async () => {
-    setDone("");
-    setRefusals({});
+    setSuccessMessage("");
+    setRejections({});
     let count = 0;
     for (const id of chosen) if (await record(id)) count++;
     setTicked([]);
-    setDone(text.deliveriesRecorded({ count }));
+    setSuccessMessage(text.deliveriesRecorded({ count }));
   };
   const choice = ({ id }: Order) =>
     delivered.includes(id) ? (
@@ -78,7 +78,7 @@ export function DeliveriesPage() {
           />
           <span class="visually-hidden">{text.hasArrived({ order: shortId(id) })}</span>
         </label>
-        <Failure of={refusals[id]} />
+        <Failure of={rejections[id]} />
       </>
     );
   return (
@@ -101,7 +101,7 @@ export function DeliveriesPage() {
         >
           {text.recordDeliveries({ count: chosen.length })}
         </button>
-        <span role="status">{done}</span>
+        <span role="status">{successMessage}</span>
         <Failure of={problem} />
       </div>
       <Rows

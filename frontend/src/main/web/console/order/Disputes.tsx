@@ -16,7 +16,7 @@ import { onlyReads } from "../staff";
 const when = (at: string) => dayAndTime(at, day);
 
 export const deadlineOf = ({ respondBy }: Dispute) =>
-  respondBy ? when(respondBy) : text.askProvider;
+  respondBy ? when(respondBy) : text.checkProvider;
 
 /** The disputes of an order's payment, with what the shop can give the provider as evidence. */
 export function Disputes({ order }: { order: Order }) {
@@ -54,7 +54,7 @@ export function Disputes({ order }: { order: Order }) {
               key={status}
               label={text.decisions[status]}
               title={text.decisionTitle}
-              keep={text.keep}
+              cancelLabel={text.keep}
               action={decide(status)}
             >
               <p>{text.decisionDetail}</p>

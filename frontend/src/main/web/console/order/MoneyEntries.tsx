@@ -49,7 +49,7 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
           <Action
             title={words.reversal.release}
             button={words.reversal.releaseNow}
-            done={text.saved}
+            successMessage={text.saved}
             action={release}
           >
             <p>{words.reversal.releaseDetail}</p>
@@ -76,7 +76,7 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
           <tbody>
             {entries.map(
               ({ id, kind, means, amount, by, at, bookedOn, reversedOn, withdrawnBy }) => {
-                const what = words.kinds[kind]({
+                const description = words.kinds[kind]({
                   amount: money(amount),
                   means: words.means[means],
                 });
@@ -86,7 +86,7 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
                       {day(at)}, {time(at)}
                     </td>
                     <td>
-                      {withdrawnBy ? <s>{what}</s> : what}
+                      {withdrawnBy ? <s>{description}</s> : description}
                       {bookedOn && (
                         <div class="soft">{words.bookedOn({ day: dayOf({ bookedOn }) })}</div>
                       )}
@@ -104,12 +104,12 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
                         <Action
                           title={words.correct}
                           button={words.withdraw}
-                          done={words.withdrawn}
+                          successMessage={words.withdrawn}
                           action={() => withdraw(id)}
                           isDangerous
                         >
                           <p>
-                            <strong>{what}</strong>
+                            <strong>{description}</strong>
                           </p>
                           <p>{words.correctDetail}</p>
                         </Action>

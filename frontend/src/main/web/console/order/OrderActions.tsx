@@ -3,7 +3,7 @@ import type { Order, OrderStatus, Shipment, Withdrawal } from "../../common/api"
 import { apiPath } from "../../common/apiPath";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { Field, type Fields } from "../../common/Field";
-import { instantOf, minuteOf } from "../typedTime";
+import { instantOf, minuteOf } from "../timeInput";
 import { localized } from "../../common/language";
 import { numbersOf } from "../../common/Parcels";
 import { call } from "../../common/session";
@@ -14,14 +14,14 @@ import paths from "../paths.json";
 import { has, mayCall } from "../staff";
 import { text } from "../text";
 import { CarrierField } from "./CarrierField";
-import { GiveMoneyBack, RecordMoney, Reinstate } from "./RecordMoney";
+import { RecordRefund, RecordMoney, Reinstate } from "./RecordMoney";
 import { RefundForm } from "./RefundForm";
 import { canSwitchMethod, SwitchMethod } from "./SwitchMethod";
 import { ReplacementForm } from "./Replacements";
 import { CustomerMessage, Reason } from "../Board";
 import { TextArea } from "../TextArea";
 import { takeStep, type Step } from "./takeStep";
-import { PaymentMethodForCaller } from "./PaymentMethodForCaller";
+import { PhoneOrderPaymentMethod } from "./PhoneOrderPaymentMethod";
 
 export const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
 const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
@@ -68,10 +68,10 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         : undefined;
   const isPaid = order.status === "PREPARING";
   const offered = useLoaded(isPaid && !order.fulfilment ? "/api/fulfilment" : undefined).data;
-  const mayGiveOut = mayCall("POST /api/orders/{id}/shipment") && !order.hold;
+  const mayFulfil = mayCall("POST /api/orders/{id}/shipment") && !order.hold;
   const isSent = order.fulfilment?.type === "DELIVERY";
   const isCollected = order.fulfilment?.type === "PICKUP";
-  const next = mayGiveOut ? nextStepOf(order) : undefined;
+  const next = mayFulfil ? nextStepOf(order) : undefined;
   const lacksMoney = !!order.offlinePayment?.missing;
   // An order of a release has no fulfilment yet, and a shop without stores can only ship it.
   const main =
@@ -79,22 +79,22 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
       ? "ship"
       : (next ?? (lacksMoney ? "recordMoney" : undefined));
   const steps = {
-    confirmContents: mayGiveOut && order.contentsChangedAt && (
+    confirmContents: mayFulfil && order.contentsChangedAt && (
       <Action
         title={text.confirmContents}
         isMain={main === "confirmContents"}
-        done={text.saved}
+        successMessage={text.saved}
         button={text.contentsAreRight}
         action={() => post("packing", {})}
       >
         <p>{text.contentsChanged}</p>
       </Action>
     ),
-    makeReady: mayGiveOut && order.status === "PREPARING" && !isSent && (
+    makeReady: mayFulfil && order.status === "PREPARING" && !isSent && (
       <Action
         title={text.makeReady}
         isMain={main === "makeReady"}
-        done={text.saved}
+        successMessage={text.saved}
         button={text.readyNow}
         action={({ storeId }) => post("readiness", { storeId })}
       >
@@ -102,27 +102,27 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         <p>{text.readyDetail}</p>
       </Action>
     ),
-    handOver: mayGiveOut && (order.status === "READY" || next === "handOver") && (
+    handOver: mayFulfil && (order.status === "READY" || next === "handOver") && (
       <a class={main === "handOver" ? "button primary" : "button"} href={paths.pickup}>
         {text.handOver}
       </a>
     ),
-    pack: mayGiveOut && isPaid && isSent && !order.packedAt && !order.contentsChangedAt && (
+    pack: mayFulfil && isPaid && isSent && !order.packedAt && !order.contentsChangedAt && (
       <Action
         title={text.pack}
         isMain={main === "pack"}
-        done={text.saved}
+        successMessage={text.saved}
         button={text.packNow}
         action={() => post("packing", {})}
       >
         <p>{text.packDetail}</p>
       </Action>
     ),
-    ship: mayGiveOut && isPaid && !isCollected && (
+    ship: mayFulfil && isPaid && !isCollected && (
       <Action
         title={text.ship}
         isMain={main === "ship"}
-        done={text.saved}
+        successMessage={text.saved}
         button={text.shipNow}
         action={ship}
       >
@@ -135,7 +135,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         <Action
           title={text.deliver}
           isMain={main === "deliver"}
-          done={text.saved}
+          successMessage={text.saved}
           button={text.deliverNow}
           action={() => post("delivery", {})}
         >
@@ -156,7 +156,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         {main !== "pack" && steps.pack}
         {main !== "ship" && steps.ship}
         {main !== "deliver" && steps.deliver}
-        {mayGiveOut && isPaid && (
+        {mayFulfil && isPaid && (
           <a class="button" href={benchOf(order)}>
             {text.checkBottles}
           </a>
@@ -170,7 +170,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         {mayCall("DELETE /api/orders/{id}/packing") && isPaid && order.packedAt && (
           <Action
             title={text.unpack}
-            done={text.saved}
+            successMessage={text.saved}
             button={text.unpackNow}
             action={undo("packing")}
           >
@@ -182,7 +182,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
           !order.refunded && (
             <Action
               title={text.correctShipment}
-              done={text.saved}
+              successMessage={text.saved}
               button={text.saveShipment}
               action={ship}
             >
@@ -194,7 +194,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
           !order.refunded && (
             <Action
               title={text.undoShipment}
-              done={text.saved}
+              successMessage={text.saved}
               button={text.undoShipmentNow}
               action={undo("shipment")}
             >
@@ -204,7 +204,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         {mayCall("DELETE /api/orders/{id}/delivery") && order.status === "DELIVERED" && (
           <Action
             title={text.undoDelivery}
-            done={text.saved}
+            successMessage={text.saved}
             button={text.undoDeliveryNow}
             action={undo("delivery")}
           >
@@ -214,7 +214,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         {mayCall("DELETE /api/orders/{id}/readiness") && order.status === "READY" && (
           <Action
             title={text.undoReadiness}
-            done={text.saved}
+            successMessage={text.saved}
             button={text.undoReadinessNow}
             action={undo("readiness")}
           >
@@ -222,10 +222,10 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
           </Action>
         )}
         {main !== "recordMoney" && steps.recordMoney}
-        <GiveMoneyBack order={order} onChange={reload} />
+        <RecordRefund order={order} onChange={reload} />
         <Reinstate order={order} onChange={reload} />
         {has("SUPPORT") && order.status === "NOTPAYED" && order.fulfilment && (
-          <PaymentMethodForCaller order={order} reload={reload} />
+          <PhoneOrderPaymentMethod order={order} reload={reload} />
         )}
         {mayCall("POST /api/orders/{id}/refunds") &&
           PAID.includes(order.status) &&
@@ -241,7 +241,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
           <Action
             title={order.status === "READY" ? text.moreTimeToCollect : text.moreTimeToPay}
             button={text.saveDeadline}
-            done={text.saved}
+            successMessage={text.saved}
             action={giveMoreTime}
           >
             <Field
@@ -257,7 +257,7 @@ export function OrderActions({ order, withdrawals, reload, children }: Props) {
         {has("SUPPORT") && ["NOTPAYED", "PREPARING", "READY"].includes(order.status) && (
           <Action
             title={text.cancelOrder}
-            done={text.saved}
+            successMessage={text.saved}
             button={text.doActions.CANCEL}
             isDangerous
             action={({ reason, message }) => post("cancellation", { reason, message })}

@@ -33,26 +33,26 @@ import { FormerContact } from "../customer/FormerContact";
 import { boxPathOf } from "../packing/box";
 import { BoxOrders } from "../packing/BoxOrders";
 
-const PACE = 3_000;
-const SLOW_PACE = 10_000;
+const POLL_MILLIS = 3_000;
+const SLOW_POLL_MILLIS = 10_000;
 
 /** An order with its lines, its money, its customer and the actions that staff can take.
  * Administrators also see the sequence diagram of its saga. */
 export function OrderPage({ id }: { id: string }) {
   const saga = useLoaded(
     may("sagas") ? apiPath("/api/sagas/{orderId}", { orderId: id }) : undefined,
-    () => PACE,
+    () => POLL_MILLIS,
   );
-  const order = useLoaded(apiPath("/api/orders/{id}", { id }), () => PACE);
-  const refunds = useLoaded(apiPath("/api/orders/{id}/refunds", { id, all: true }), () => PACE);
+  const order = useLoaded(apiPath("/api/orders/{id}", { id }), () => POLL_MILLIS);
+  const refunds = useLoaded(apiPath("/api/orders/{id}/refunds", { id, all: true }), () => POLL_MILLIS);
   const hasLeft = order.data && GONE_OUT.includes(order.data.status);
   const loadedWithdrawals = useLoaded(
     hasLeft ? apiPath("/api/orders/{id}/withdrawals", { id }) : undefined,
-    () => SLOW_PACE,
+    () => SLOW_POLL_MILLIS,
   );
   const replacements = useLoaded(
     hasLeft ? apiPath("/api/orders/{id}/replacements", { id }) : undefined,
-    () => SLOW_PACE,
+    () => SLOW_POLL_MILLIS,
   );
   const withdrawals = loadedWithdrawals.data?.withdrawals ?? [];
   const it = saga.data;
@@ -109,7 +109,7 @@ export function OrderPage({ id }: { id: string }) {
       )}
       <Bill order={order.data} refunds={refunds.data ?? []} />
       <Facts order={order.data} />
-      {it?.stuckReason && <WhyStuck saga={it} />}
+      {it?.stuckReason && <StuckReason saga={it} />}
       {it && needsStaff(it) && sagaActions}
       {may("payments") && <Disputes order={order.data} />}
       <MoneyEntries order={order.data} reload={reload} />
@@ -127,7 +127,7 @@ function Facts({ order }: { order: Order }) {
   const stores = useLoaded(
     order.fulfilment?.address ? undefined : apiPath("/api/stores", { all: true }),
   ).data;
-  const { data: box } = useLoaded(boxPathOf(order), () => PACE);
+  const { data: box } = useLoaded(boxPathOf(order), () => POLL_MILLIS);
   const { data: customer, problem: isGone } = useLoaded(
     order.customerId && apiPath("/api/users/{id}", { id: order.customerId }),
   );
@@ -186,7 +186,7 @@ function Facts({ order }: { order: Order }) {
   );
 }
 
-function WhyStuck({ saga }: { saga: Saga }) {
+function StuckReason({ saga }: { saga: Saga }) {
   return (
     <Section title={text.whyStuck} span={7}>
       {saga.paused ? (
@@ -196,7 +196,7 @@ function WhyStuck({ saga }: { saga: Saga }) {
           {withElement(<Since at={saga.since} />, (duration) =>
             text.silentFor({ service: waitsFor(saga), duration }),
           )}
-          . {text.askedTimes({ count: saga.pendingCommand?.attempts ?? 0 })}{" "}
+          . {text.attemptCount({ count: saga.pendingCommand?.attempts ?? 0 })}{" "}
           {saga.dueAt && text.nextAt({ at: seconds(saga.dueAt) })}
         </p>
       )}

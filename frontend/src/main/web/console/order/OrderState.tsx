@@ -1,5 +1,5 @@
 import type { Order } from "../../common/api";
-import { lookOf } from "../customer/story";
+import { badgeOf } from "../customer/story";
 import { text } from "../text";
 
 export function stateOf({ status, refunded, packedAt }: Order) {
@@ -13,7 +13,7 @@ export function OrderState({ of: order }: { of: Order }) {
   const isHeld = hold && (hold === "CHARGEBACK" || ["PREPARING", "READY"].includes(status));
   return (
     <>
-      <span class={`badge ${isHeld ? "danger" : lookOf(order)}`}>{stateOf(order)}</span>
+      <span class={`badge ${isHeld ? "danger" : badgeOf(order)}`}>{stateOf(order)}</span>
       {isHeld && <div class="soft">{text.holdReasons[hold]}</div>}
       {status === "NOTPAYED" && order.offlinePayment && (
         <div class="soft">{text.offline.methods[order.offlinePayment.method]}</div>

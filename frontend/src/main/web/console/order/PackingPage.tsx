@@ -8,11 +8,11 @@ import { numbersOf } from "../../common/Parcels";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
 import { useQuery } from "../../common/router";
 import { SearchForm, Select } from "../../common/SearchForm";
-import { call, get, Refused, type Problem } from "../../common/session";
+import { call, get, RejectedError, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { download } from "../download";
-import { allOrders, benchOf, isToGiveOut } from "../packing/orders";
+import { allOrders, benchOf, isReadyToFulfil } from "../packing/orders";
 import { Steps } from "../packing/Steps";
 import { Rows, type Column } from "../Rows";
 import { Since } from "../Since";
@@ -35,8 +35,8 @@ export function PackingPage() {
   const [query] = useQuery();
   const [numbers, setNumbers] = useState<Record<string, string[]>>({});
   const [changed, setChanged] = useState<Record<string, Order>>({});
-  const [done, setDone] = useState("");
-  const [refusals, setRefusals] = useState<Record<string, Problem>>({});
+  const [successMessage, setSuccessMessage] = useState("");
+  const [rejections, setRejections] = useState<Record<string, Problem>>({});
   const { isBusy, problem, run } = useAction();
   // The orders of one box share their tracking numbers. The numbers are sent to the API for the
   // box's first order in the list.
@@ -52,8 +52,8 @@ export function PackingPage() {
   const isPickupOnly = useLoaded("/api/fulfilment").data?.delivery === false;
   const stores = useLoaded(apiPath("/api/stores", { all: true })).data;
   const parcels = Object.entries(numbers)
-    .map(([id, typed]) => [id, typed.filter((number) => number.trim())] as const)
-    .filter(([, typed]) => typed.length > 0);
+    .map(([id, input]) => [id, input.filter((number) => number.trim())] as const)
+    .filter(([, input]) => input.length > 0);
 
   const post = async (id: string, ...step: Step) => {
     const order = await takeStep(id, ...step);
@@ -66,20 +66,20 @@ export function PackingPage() {
   const attempt = async (id: string, action: () => Promise<unknown>) => {
     try {
       await action();
-      setRefusals(({ [id]: _, ...rest }) => rest);
+      setRejections(({ [id]: _, ...rest }) => rest);
       return true;
     } catch (error) {
-      if (!(error instanceof Refused) || ![400, 409].includes(error.problem.status)) throw error;
+      if (!(error instanceof RejectedError) || ![400, 409].includes(error.problem.status)) throw error;
       const order = await retryWhenLimited(() => get(apiPath("/api/orders/{id}", { id })));
       setChanged((before) => ({ ...before, [id]: order }));
-      setRefusals((before) => ({ ...before, [id]: error.problem }));
+      setRejections((before) => ({ ...before, [id]: error.problem }));
       if (order.status !== "PREPARING") setNumbers(({ [id]: _, ...rest }) => rest);
       return false;
     }
   };
   const ship = (event: SubmitEvent) => {
     const { carrier } = fieldsOf<"carrier">(event);
-    setDone("");
+    setSuccessMessage("");
     void run(async () => {
       let shipped = 0;
       for (const [id, [trackingNumber = "", ...moreTrackingNumbers]] of parcels) {
@@ -89,14 +89,14 @@ export function PackingPage() {
           shipped++;
         }
       }
-      setDone(text.shipped({ count: shipped }));
+      setSuccessMessage(text.shipped({ count: shipped }));
     });
   };
   const packing: Column<Order> = {
     title: text.pack,
     cell: (row, update, isOver) => {
       const order = changed[row.id] ?? row;
-      if (isOver || !isToGiveOut(order)) return null;
+      if (isOver || !isReadyToFulfil(order)) return null;
       const markPacked = () => attempt(row.id, async () => update(await pack(row)));
       return (
         <div class="row">
@@ -171,7 +171,7 @@ export function PackingPage() {
                 <TrackingNumbers
                   of={id}
                   numbers={numbers[keyOf(row)] ?? [""]}
-                  onChange={(typed) => setNumbers({ ...numbers, [keyOf(row)]: typed })}
+                  onChange={(input) => setNumbers({ ...numbers, [keyOf(row)]: input })}
                 />
               );
             },
@@ -187,7 +187,7 @@ export function PackingPage() {
                 <ConfirmButton
                   label={text.packAll}
                   title={text.packAll}
-                  keep={text.notNow}
+                  cancelLabel={text.notNow}
                   action={() => packAll(search, (order) => attempt(order.id, () => pack(order)))}
                 >
                   <p>{text.packDetail}</p>
@@ -215,10 +215,10 @@ export function PackingPage() {
           >
             {text.trackingNumbers({ count: parcels.length })}
           </button>
-          <span role="status">{done}</span>
+          <span role="status">{successMessage}</span>
         </form>
       )}
-      {Object.entries(refusals).map(([id, refusal]) => (
+      {Object.entries(rejections).map(([id, rejection]) => (
         <div class="row" key={id}>
           <OrderLink id={id} />
           {changed[id]?.status === "CANCELLED" ? (
@@ -226,7 +226,7 @@ export function PackingPage() {
               {text.cancelledMeanwhile}
             </p>
           ) : (
-            <Failure of={refusal} />
+            <Failure of={rejection} />
           )}
         </div>
       ))}
@@ -278,7 +278,7 @@ const TrackingNumbers = ({ of: id, numbers, onChange }: NumbersProps) => (
         class="input tracking-number"
         aria-label={`${text.trackingNumber}${index > 0 ? ` ${index + 1}` : ""}, ${shortId(id)}`}
         ref={index > 0 ? focus : null}
-        onKeyDown={goOn}
+        onKeyDown={focusNext}
         value={number}
         onInput={({ currentTarget }) => onChange(numbers.with(index, currentTarget.value))}
       />
@@ -292,7 +292,7 @@ const TrackingNumbers = ({ of: id, numbers, onChange }: NumbersProps) => (
 const focus = (field: HTMLInputElement | null) => field?.focus();
 
 /** Scanners end a number with Enter, so Enter moves the focus to the next field. */
-function goOn(event: KeyboardEvent) {
+function focusNext(event: KeyboardEvent) {
   if (event.key !== "Enter") return;
   const fields = [
     ...document.querySelectorAll<HTMLInputElement>(".tracking-number, [name=carrier]"),

@@ -42,14 +42,14 @@ export const PaymentsPage = () => (
         { title: text.state, cell: ({ state }) => <RefundBadge state={state} /> },
         { title: text.providerSays, cell: ({ error }) => error },
         {
-          title: text.asked,
+          title: text.requestedAt,
           cell: ({ requestedAt }) => <Since at={requestedAt} />,
           isAmount: true,
         },
         ...unlessReadOnly<OpenRefund>({
           title: text.action,
           cell: (refund, update) => (
-            <RefundActions refund={refund} orderId={refund.orderId} done={update} />
+            <RefundActions refund={refund} orderId={refund.orderId} onDone={update} />
           ),
         }),
       ]}
@@ -64,7 +64,7 @@ export const PaymentsPage = () => (
         column.customer,
         column.state,
         column.surplus,
-        ...unlessReadOnly(column.giveBack),
+        ...unlessReadOnly(column.recordRefund),
       ]}
     />
     <OfflinePaymentRows
@@ -83,7 +83,7 @@ export const PaymentsPage = () => (
   </Board>
 );
 
-const LOOKS = { REFUNDING: "", REFUNDED: "success", FAILED: "danger" };
+const BADGES = { REFUNDING: "", REFUNDED: "success", FAILED: "danger" };
 
 /** Online charges of orders that were paid in another way. Most shops never have one. */
 function SecondPayments() {
@@ -102,7 +102,7 @@ function SecondPayments() {
         { title: text.refund, cell: ({ amount }) => money(amount), isAmount: true },
         {
           title: text.state,
-          cell: ({ state }) => <span class={`badge ${LOOKS[state]}`}>{words[state]}</span>,
+          cell: ({ state }) => <span class={`badge ${BADGES[state]}`}>{words[state]}</span>,
         },
         { title: text.at, cell: ({ foundAt }) => <Since at={foundAt} />, isAmount: true },
       ]}
@@ -136,7 +136,7 @@ export function useMoneyTasks(): [href: string, label: string][] {
 }
 
 /** Describes the payment problems that staff have to decide on. */
-export function usePaymentFaults(): string[] {
+export function usePaymentIssues(): string[] {
   const disputes = useCount(apiPath("/api/payments/disputes", { size: 1 }));
   const refunds = useCount(apiPath("/api/payments/refunds", { state: "FAILED", size: 1 }));
   return [

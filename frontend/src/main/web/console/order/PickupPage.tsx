@@ -5,8 +5,8 @@ import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { deadline, money } from "../../common/format";
 import { localized } from "../../common/language";
-import { repeatWhileAway } from "../../common/postOnce";
-import { call, get, Refused } from "../../common/session";
+import { retryWhileUnavailable } from "../../common/postOnce";
+import { call, get, RejectedError } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
@@ -127,9 +127,9 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
       if (order.contentsChangedAt) await call("POST", apiPath("/api/orders/{id}/packing", { id }));
       try {
         // After a payment, the shop may need a moment to confirm the bottles.
-        await (amount > 0 ? repeatWhileAway(collect) : collect());
+        await (amount > 0 ? retryWhileUnavailable(collect) : collect());
       } catch (error) {
-        if (!(error instanceof Refused)) throw error;
+        if (!(error instanceof RejectedError)) throw error;
         const present = await get(apiPath("/api/orders/{id}", { id }));
         // A repeated request is refused if the first one has succeeded and its answer was lost.
         const hasOwnEntry = present.offlinePayment?.entries?.some((it) => it.id === entryId);

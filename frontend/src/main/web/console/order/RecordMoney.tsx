@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import type { Fields } from "../../common/Field";
 import { money } from "../../common/format";
 import { hasEnded } from "../../common/orderFacts";
-import { call, get, Refused } from "../../common/session";
+import { call, get, RejectedError } from "../../common/session";
 import { Action, DialogButton } from "../Action";
 import { amountOf, MoneyField } from "../MoneyField";
 import { newId } from "../newId";
@@ -20,10 +20,10 @@ type Props = { order: Order; onChange: (order: Order) => unknown; isMain?: boole
 /** Records money that has arrived. Staff first read and confirm what an unexpected amount does. */
 export function RecordMoney({ order, onChange, isMain = false }: Props) {
   // The field begins empty, so that staff type what has arrived and not what should have.
-  const [typed, setTyped] = useState("");
+  const [input, setInput] = useState("");
   const record = useEntry("RECEIVED", { order, onChange });
   const { method, missing } = order.offlinePayment!;
-  const warning = typed && warningOf(order, amountOf(typed));
+  const warning = input && warningOf(order, amountOf(input));
   return (
     <Action
       title={words.record}
@@ -31,18 +31,18 @@ export function RecordMoney({ order, onChange, isMain = false }: Props) {
       isMain={isMain}
       action={async (fields: EntryFields) => {
         const changed = await record(fields);
-        setTyped("");
+        setInput("");
         return changed;
       }}
-      done={outcomeOf}
+      successMessage={outcomeOf}
     >
       <p>{words.expected({ order: shortId(order.id), amount: money(missing) })}</p>
       <MoneyField
         name="amount"
         label={words.amountReceived}
         min={1}
-        value={typed}
-        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+        value={input}
+        onInput={({ currentTarget }) => setInput(currentTarget.value)}
         required
       />
       <MeansChoice initial={method === "TRANSFER" ? method : undefined} />
@@ -58,31 +58,31 @@ export function RecordMoney({ order, onChange, isMain = false }: Props) {
 }
 
 /** Records that staff have returned money which was paid too much, twice or too late. */
-export function GiveMoneyBack({ order, onChange }: Props) {
+export function RecordRefund({ order, onChange }: Props) {
   const record = useEntry("GIVEN_BACK", { order, onChange });
   const surplus = order.offlinePayment?.surplus;
   if (!surplus) return null;
   if (order.offlinePayment?.entries?.some((it) => it.reversedOn && !it.withdrawnBy)) {
     return (
-      <DialogButton title={words.giveBack}>
+      <DialogButton title={words.recordRefund}>
         <p class="notice warning">{words.reversal.noRefund}</p>
       </DialogButton>
     );
   }
   return (
     <Action
-      title={words.giveBack}
+      title={words.recordRefund}
       button={words.recordNow}
       action={record}
-      done={words.givenBack}
+      successMessage={words.refundRecorded}
       isCumulative
     >
       {order.offlinePayment?.inDoubt && <p class="notice warning">{words.inDoubt}</p>}
       {order.hold === "DISPUTE" && <p class="notice warning">{words.reversal.noRefund}</p>}
-      <p>{words.giveBackDetail({ order: shortId(order.id), amount: money(surplus) })}</p>
+      <p>{words.recordRefundDetail({ order: shortId(order.id), amount: money(surplus) })}</p>
       <MoneyField
         name="amount"
-        label={words.amountGivenBack}
+        label={words.amountRefunded}
         initial={surplus}
         min={1}
         max={surplus}
@@ -119,7 +119,7 @@ export function Reinstate({ order, onChange }: Props) {
       title={words.reinstate}
       button={words.reinstateNow}
       action={reinstate}
-      done={(successor) =>
+      successMessage={(successor) =>
         hasEnded(successor)
           ? words.notReinstated({ order: shortId(successor.id) })
           : `${words.reinstatedAs} ${shortId(successor.id)}. ${outcomeOf(successor)}`
@@ -159,7 +159,7 @@ function useEntry(kind: Api["MoneyEntry"]["kind"], { order: { id }, onChange }: 
       return changed;
     } catch (error) {
       // The order may have lapsed since it was loaded, or a colleague has recorded the same money.
-      if (error instanceof Refused) await onChange(await get(apiPath("/api/orders/{id}", { id })));
+      if (error instanceof RejectedError) await onChange(await get(apiPath("/api/orders/{id}", { id })));
       throw error;
     }
   };

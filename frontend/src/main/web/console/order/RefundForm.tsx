@@ -21,7 +21,7 @@ const DELIVERY = "delivery";
 /** Refunds all bottles, some of them, or a part of the price. */
 export function RefundForm({ order, withdrawals, reload }: Props) {
   const { fields, lines, isAll, chooseAll, clear } = useUnitFields(order, text.bottlesOf);
-  const [typed, setTyped] = useState("");
+  const [input, setInput] = useState("");
   const [areOthers, setOthers] = useState(false);
   const [withdrawalReason, setWithdrawalReason] = useState<WithdrawalReason | "">("");
   // Counts the refunds. The text fields use the count as their key, which empties them after each
@@ -42,7 +42,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
       : undefined;
   const { quote, problem } = useQuote(order, units);
   const isEnd = isAll && ["PREPARING", "READY"].includes(order.status);
-  const otherAmount = typed && !isEnd ? amountOf(typed) : undefined;
+  const otherAmount = input && !isEnd ? amountOf(input) : undefined;
   const amount = otherAmount ?? quote?.refund;
   const repriced =
     quote && otherAmount === undefined ? quote.discountLost + quote.deliveryCostAdded : 0;
@@ -61,7 +61,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
       },
     );
     clear();
-    setTyped("");
+    setInput("");
     setWithdrawalReason("");
     setOthers(false);
     setMade(made + 1);
@@ -72,7 +72,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
     <Action
       title={text.refund}
       button={amount === undefined ? text.makeRefund : text.refundNow({ amount: money(amount) })}
-      done={(outcome) => outcome}
+      successMessage={(outcome) => outcome}
       isDangerous
       action={refund}
     >
@@ -112,8 +112,8 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
           hint={text.otherAmountHint}
           min={1}
           max={order.total}
-          value={typed}
-          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          value={input}
+          onInput={({ currentTarget }) => setInput(currentTarget.value)}
           required={!units}
         />
       )}

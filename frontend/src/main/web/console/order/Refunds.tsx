@@ -31,7 +31,7 @@ export function Refunds({ orderId, refunds, reload }: Props) {
               <td>
                 <RefundBadge state={refund.state} />
                 {may("payments") && !onlyReads() && (
-                  <RefundActions refund={refund} orderId={orderId} done={reload} />
+                  <RefundActions refund={refund} orderId={orderId} onDone={reload} />
                 )}
               </td>
               <td>
@@ -63,7 +63,7 @@ export function Refunds({ orderId, refunds, reload }: Props) {
   );
 }
 
-const LOOKS: Partial<Record<RefundState, string>> = {
+const BADGES: Partial<Record<RefundState, string>> = {
   REFUNDED: "success",
   SETTLED: "success",
   SET_OFF: "success",
@@ -73,7 +73,7 @@ const LOOKS: Partial<Record<RefundState, string>> = {
 };
 
 export const RefundBadge = ({ state }: { state: RefundState }) => (
-  <span class={`badge ${LOOKS[state] ?? ""}`}>{text.refundStates[state]}</span>
+  <span class={`badge ${BADGES[state] ?? ""}`}>{text.refundStates[state]}</span>
 );
 
 const SettlementField = () => (
@@ -89,22 +89,22 @@ const SettlementField = () => (
 type ActionProps = {
   refund: Refund | OpenRefund;
   orderId: string;
-  done: (refund: OpenRefund) => unknown;
+  onDone: (refund: OpenRefund) => unknown;
 };
 
 /** What staff can do about a refund that no provider makes. */
-export function RefundActions({ refund: { id, state, amount }, orderId, done }: ActionProps) {
+export function RefundActions({ refund: { id, state, amount }, orderId, onDone }: ActionProps) {
   // A list has many refunds, so an order is loaded only when its dialog opens.
   const [wasOpened, setOpened] = useState(false);
   const order = useLoaded(wasOpened ? apiPath("/api/orders/{id}", { id: orderId }) : undefined);
   const post = (action: "retry" | "settlement") => async (body: Fields<"settlement">) =>
-    done(await call("POST", apiPath(`/api/payments/refunds/{id}/${action}`, { id }), { body }));
+    onDone(await call("POST", apiPath(`/api/payments/refunds/{id}/${action}`, { id }), { body }));
   if (state === "DUE") {
     return (
       <Action
         title={text.offline.recordRefund}
         button={text.offline.recordNow}
-        done={text.offline.givenBack}
+        successMessage={text.offline.refundRecorded}
         action={post("settlement")}
         onOpen={() => setOpened(true)}
       >
@@ -124,7 +124,7 @@ export function RefundActions({ refund: { id, state, amount }, orderId, done }: 
       <ConfirmButton
         label={text.redrive}
         title={text.retryRefundTitle}
-        keep={text.keep}
+        cancelLabel={text.keep}
         action={post("retry")}
       >
         <p>{text.retryRefundDetail}</p>
@@ -132,7 +132,7 @@ export function RefundActions({ refund: { id, state, amount }, orderId, done }: 
       <ConfirmButton
         label={text.settle}
         title={text.settleTitle({ amount: money(amount) })}
-        keep={text.keep}
+        cancelLabel={text.keep}
         action={post("settlement")}
       >
         <SettlementField />

@@ -47,7 +47,7 @@ export function ReplacementForm({ order, reload }: { order: Order; reload: () =>
     await reload();
   };
   return (
-    <Action title={text.replace} button={text.replaceNow} done={text.replaced} action={replace}>
+    <Action title={text.replace} button={text.replaceNow} successMessage={text.replaced} action={replace}>
       <p>{text.replaceDetail}</p>
       {fields}
     </Action>

@@ -126,9 +126,9 @@ function Effect({ action, preview, hasCoupon }: EffectProps) {
               ...(hasCoupon ? [text.cancelEffects.coupon] : []),
               text.cancelEffects.money,
             ].map((effect) => <li>{effect}</li>)
-          : sends.length > 0 && <li>{text.askedAgain}</li>}
+          : sends.length > 0 && <li>{text.retryDetail}</li>}
         {action === "PAUSE" && <li>{text.pauseDetail}</li>}
-        {action === "CANCEL" && <li>{text.customerIsTold}</li>}
+        {action === "CANCEL" && <li>{text.customerNotice}</li>}
       </ol>
       {sends.length > 0 && (
         <details>

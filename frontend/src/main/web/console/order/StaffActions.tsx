@@ -4,11 +4,11 @@ import { useLoaded } from "../../common/useLoaded";
 import { Section } from "../Section";
 import { text } from "../text";
 
-const PACE = 5_000;
+const POLL_MILLIS = 5_000;
 
 /** Lists the members of staff and the programs that have changed an order. */
 export function StaffActions({ id }: { id: string }) {
-  const actions = useLoaded(apiPath("/api/orders/{id}/actions", { id }), () => PACE).data;
+  const actions = useLoaded(apiPath("/api/orders/{id}/actions", { id }), () => POLL_MILLIS).data;
   if (!actions?.length) return null;
   return (
     <Section title={text.staffActions.title}>

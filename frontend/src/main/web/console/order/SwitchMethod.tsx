@@ -28,7 +28,7 @@ export function SwitchMethod({ order, reload }: { order: Order; reload: () => Pr
     await call("PUT", apiPath("/api/orders/{id}/delivery-method", { id: order.id }), { body });
     await reload();
   };
-  const form = { title: words.title, done: text.saved };
+  const form = { title: words.title, successMessage: text.saved };
 
   if (isSent ? stores.length === 0 : !offered?.delivery) return null;
   return isSent ? (

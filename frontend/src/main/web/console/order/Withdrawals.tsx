@@ -16,7 +16,7 @@ import { may } from "../staff";
 import { text } from "../text";
 import { lineTitleOf } from "./lineTitles";
 import { winesOf } from "./OrdersPage";
-import { RefuseWithdrawal } from "./RefuseWithdrawal";
+import { RejectWithdrawal } from "./RejectWithdrawal";
 import { RestockChoice } from "./RestockChoice";
 
 /** Lists the returns of an order, so that staff see them before they refund anything. */
@@ -39,7 +39,7 @@ export function Withdrawals({
               <td>
                 <WithdrawalState of={it} />
               </td>
-              <td>{may("withdrawals") && <WithdrawalActions of={it} done={reload} />}</td>
+              <td>{may("withdrawals") && <WithdrawalActions of={it} onDone={reload} />}</td>
               <td>
                 <Since at={it.requestedAt} />
               </td>
@@ -63,37 +63,37 @@ export const WithdrawalState = ({ of: it }: { of: Withdrawal }) => (
   </>
 );
 
-type Props = { of: Withdrawal; done: (received: Withdrawal) => unknown };
+type Props = { of: Withdrawal; onDone: (received: Withdrawal) => unknown };
 
 export const WithdrawalActions = (props: Props) =>
   isAwaited(props.of) ? (
     <div class="row">
       <ReceiptButton {...props} />
-      {props.of.refundedInAdvance ? <StopWaiting {...props} /> : <RefuseWithdrawal {...props} />}
+      {props.of.refundedInAdvance ? <StopWaiting {...props} /> : <RejectWithdrawal {...props} />}
     </div>
   ) : null;
 
 /** Takes bottles that were refunded in advance off the list, because they will not come back. */
-function StopWaiting({ of: it, done }: Props) {
+function StopWaiting({ of: it, onDone }: Props) {
   const stop = async () => {
     await call("DELETE", apiPath("/api/withdrawals/{id}", { id: it.id }));
-    await done({ ...it, refundedInAdvance: false });
+    await onDone({ ...it, refundedInAdvance: false });
   };
   return (
-    <ConfirmButton label={text.stopWaiting} title={text.stopWaiting} keep={text.keep} action={stop}>
+    <ConfirmButton label={text.stopWaiting} title={text.stopWaiting} cancelLabel={text.keep} action={stop}>
       <p>{text.stopWaitingDetail}</p>
     </ConfirmButton>
   );
 }
 
 /** Records that all or some of the announced bottles have come back. */
-function ReceiptButton({ of: it, done }: Props) {
+function ReceiptButton({ of: it, onDone }: Props) {
   const [isOpen, setOpen] = useState(false);
-  const [typed, setTyped] = useState("");
+  const [input, setInput] = useState("");
   const [reason, setReason] = useState(it.reason);
   const toggle = (opens: boolean) => {
     setOpen(opens);
-    setTyped(String(it.quantity));
+    setInput(String(it.quantity));
     setReason(it.reason);
   };
   const receive = async ({ restock, quantity, deduction, message }: Record<string, string>) => {
@@ -104,19 +104,19 @@ function ReceiptButton({ of: it, done }: Props) {
       ...(deduction && { deduction: amountOf(deduction) }),
       ...(message && { message }),
     };
-    await done(
+    await onDone(
       await call("POST", apiPath("/api/withdrawals/{id}/receipt", { id: it.id }), { body }),
     );
   };
   return (
     <ConfirmButton
-      label={text.takeBack}
-      title={text.takeBackTitle({ count: it.quantity, wine: lineTitleOf(it) })}
-      keep={text.keep}
+      label={text.receiveReturn}
+      title={text.receiveReturnTitle({ count: it.quantity, wine: lineTitleOf(it) })}
+      cancelLabel={text.keep}
       onToggle={toggle}
       action={receive}
     >
-      <p>{it.refundedInAdvance ? text.notRefundedAgain : text.takeBackDetail}</p>
+      <p>{it.refundedInAdvance ? text.notRefundedAgain : text.receiveReturnDetail}</p>
       {it.quantity > 1 && (
         <Field
           name="quantity"
@@ -125,8 +125,8 @@ function ReceiptButton({ of: it, done }: Props) {
           hint={text.receivedUnitsHint}
           min={1}
           max={it.quantity}
-          value={typed}
-          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          value={input}
+          onInput={({ currentTarget }) => setInput(currentTarget.value)}
           required
         />
       )}
@@ -140,7 +140,7 @@ function ReceiptButton({ of: it, done }: Props) {
             value={reason}
             onChange={setReason}
           />
-          {isOpen && <ReceiptQuote of={it} quantity={Number(typed)} withdrawalReason={reason} />}
+          {isOpen && <ReceiptQuote of={it} quantity={Number(input)} withdrawalReason={reason} />}
           <MoneyField name="deduction" label={text.deduction} hint={text.deductionHint} />
           <CustomerMessage />
         </>

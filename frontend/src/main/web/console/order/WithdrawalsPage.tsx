@@ -10,21 +10,21 @@ import { WithdrawalActions, WithdrawalState } from "./Withdrawals";
 export const WithdrawalsPage = () => (
   <Board title={text.areas.withdrawals}>
     <Rows
-      title={text.toTakeBack}
+      title={text.awaitingReturn}
       path={apiPath("/api/withdrawals", { awaited: true, size: 50 })}
       idOf={({ id }) => id}
       columns={[
         { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
         { title: text.wine, cell: (row) => winesOf({ lines: [row] }) },
         {
-          title: text.asked,
+          title: text.requestedAt,
           cell: ({ requestedAt }) => <Since at={requestedAt} />,
           isAmount: true,
         },
         { title: text.state, cell: (row) => <WithdrawalState of={row} /> },
-        { title: text.action, cell: (row, update) => <WithdrawalActions of={row} done={update} /> },
+        { title: text.action, cell: (row, update) => <WithdrawalActions of={row} onDone={update} /> },
       ]}
-      none={text.nothingToTakeBack}
+      none={text.noReturnsAwaited}
       isPaged
     />
   </Board>

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
-import { Away, get, Refused } from "../../common/session";
+import { UnavailableError, get, RejectedError } from "../../common/session";
 import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 
 type Line = { productId: string; name?: string };
@@ -33,15 +33,15 @@ async function load(id: string) {
     );
   } catch (error) {
     // The line stays without a title. After an outage, the next page asks again.
-    if (error instanceof Away) requests.delete(id);
-    else if (!(error instanceof Refused)) throw error;
+    if (error instanceof UnavailableError) requests.delete(id);
+    else if (!(error instanceof RejectedError)) throw error;
   }
 }
 
 /** Renders the component again when the titles of these lines are loaded. */
 export function useTitles(lines: Line[]) {
-  const wanted = lines.flatMap(({ productId, name }) => (name ? [] : productId)).join();
+  const missingIds = lines.flatMap(({ productId, name }) => (name ? [] : productId)).join();
   const [, setLoaded] = useState("");
-  useEffect(() => void loadTitles(lines).then(() => setLoaded(wanted)), [wanted]);
+  useEffect(() => void loadTitles(lines).then(() => setLoaded(missingIds)), [missingIds]);
   return lineTitleOf;
 }

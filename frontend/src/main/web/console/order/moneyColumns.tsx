@@ -5,7 +5,7 @@ import type { Column } from "../Rows";
 import { text } from "../text";
 import { OrderLink } from "./OrdersPage";
 import { OrderState } from "./OrderState";
-import { GiveMoneyBack, RecordMoney, Reinstate } from "./RecordMoney";
+import { RecordRefund, RecordMoney, Reinstate } from "./RecordMoney";
 
 const amountColumn = (name: "missing" | "surplus"): Column<Order> => ({
   title: text.offline[name],
@@ -36,11 +36,11 @@ export const column = {
         text.offline.notChosen
       ),
   },
-  giveBack: {
+  recordRefund: {
     title: text.action,
     cell: (order, update) => (
       <div class="row">
-        <GiveMoneyBack order={order} onChange={update} />
+        <RecordRefund order={order} onChange={update} />
         <Reinstate order={order} onChange={update} />
       </div>
     ),

@@ -8,9 +8,9 @@ import { useSearch } from "../Rows";
  */
 export function useOrderSearch<Name extends string = never>(names: Name[] = []) {
   const search = useSearch(["q", ...names]);
-  const typed = search.q?.trim().toLowerCase() ?? "";
-  const path = apiPath("/api/users", { email: typed });
-  const { data: users } = useLoaded(typed.includes("@") ? path : undefined);
-  const customer = users?.find(({ email }) => email.toLowerCase() === typed);
+  const term = search.q?.trim().toLowerCase() ?? "";
+  const path = apiPath("/api/users", { email: term });
+  const { data: users } = useLoaded(term.includes("@") ? path : undefined);
+  const customer = users?.find(({ email }) => email.toLowerCase() === term);
   return { ...search, q: customer?.id ?? search.q };
 }

@@ -5,8 +5,8 @@
 const digitsOf = (id: string) => String(parseInt(id.slice(-8), 16)).padStart(10, "0");
 
 /** The last eight characters of an order's id, from a slip's barcode or its printed number. */
-export function orderNumberIn(typed: string): string | undefined {
-  const code = typed.replace(/[\s-]/g, "").toLowerCase();
+export function orderNumberIn(input: string): string | undefined {
+  const code = input.replace(/[\s-]/g, "").toLowerCase();
   const number = /^\d{10}$/.test(code) ? Number(code).toString(16).padStart(8, "0") : code;
   return /^[\da-f]{8}$/.test(number) ? number : undefined;
 }

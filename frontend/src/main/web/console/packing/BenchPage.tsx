@@ -15,7 +15,7 @@ import paths from "../paths.json";
 import { Section } from "../Section";
 import { mayCall } from "../staff";
 import { text } from "../text";
-import { benchOf, isToGiveOut, nextOf, slipOf, WAITING } from "./orders";
+import { benchOf, isReadyToFulfil, nextOf, slipOf, WAITING } from "./orders";
 import { Recipient } from "./Recipient";
 import { ScanField } from "./ScanField";
 import { useTitles } from "../order/lineTitles";
@@ -23,7 +23,7 @@ import { ALONE, boxPathOf, withBox } from "./box";
 import { BoxOrders } from "./BoxOrders";
 import { takeStep, type Step } from "../order/takeStep";
 
-const PACE = 3_000;
+const POLL_MILLIS = 3_000;
 
 /** Packs one order: its bottles are scanned or ticked, then it is shipped or made ready. */
 export function BenchPage({ id }: { id: string }) {
@@ -31,8 +31,8 @@ export function BenchPage({ id }: { id: string }) {
     data: own,
     problem,
     reload: reloadOwn,
-  } = useLoaded(apiPath("/api/orders/{id}", { id }), () => PACE);
-  const others = useLoaded(boxPathOf(own), () => PACE);
+  } = useLoaded(apiPath("/api/orders/{id}", { id }), () => POLL_MILLIS);
+  const others = useLoaded(boxPathOf(own), () => POLL_MILLIS);
   const box = own?.boxId ? others.data : ALONE;
   const order = own && box && withBox(own, box);
   const reload = () => Promise.all([reloadOwn(), others.reload()]);
@@ -49,7 +49,7 @@ export function BenchPage({ id }: { id: string }) {
    * state.
    */
   const post = (...step: Step) => void action.run(() => takeStep(id, ...step).finally(reload));
-  const isOpen = isToGiveOut(order);
+  const isOpen = isReadyToFulfil(order);
   return (
     <Board
       title={text.packOrder({ id: shortId(id) })}
@@ -186,10 +186,10 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
     if (isFocused || numbers.length > 1) fields[fields.length - 1]!.focus();
   }, [isFocused, numbers.length]);
 
-  const typed = [...new Set(numbers.map((it) => it.trim()).filter(Boolean))];
+  const enteredNumbers = [...new Set(numbers.map((it) => it.trim()).filter(Boolean))];
   const ship = (event: SubmitEvent) => {
     const { carrier } = fieldsOf<"carrier">(event);
-    const [trackingNumber = "", ...moreTrackingNumbers] = typed;
+    const [trackingNumber = "", ...moreTrackingNumbers] = enteredNumbers;
     localStorage.setItem("carrier", carrier);
     post("shipment", { carrier, trackingNumber, moreTrackingNumbers, refuseUsedNumbers: true });
   };
@@ -223,7 +223,7 @@ function ShipForm({ order, post, isBusy, isFocused }: Props & { isFocused: boole
         ))}
         <div class="row">
           <button class="button primary" aria-disabled={isBusy}>
-            {text.shipParcels({ count: Math.max(1, typed.length) })}
+            {text.shipParcels({ count: Math.max(1, enteredNumbers.length) })}
           </button>
           <button class="button" type="button" onClick={() => setNumbers([...numbers, ""])}>
             {text.anotherParcel}

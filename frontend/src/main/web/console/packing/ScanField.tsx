@@ -26,7 +26,7 @@ type Props = {
  */
 export function ScanField({ label, isFocused, onCode }: Props) {
   const form = useRef<HTMLFormElement>(null);
-  const [refusal, setRefusal] = useState("");
+  const [rejection, setRejection] = useState("");
   const { problem, run } = useAction();
   useEffect(() => {
     // The delay lets the page focus its heading first, which would otherwise take the focus away.
@@ -40,22 +40,22 @@ export function ScanField({ label, isFocused, onCode }: Props) {
     const orders = found ? found.content.filter(({ id }) => id.endsWith(number)) : [];
     const order = orders.find(({ status }) => status === "PREPARING") ?? orders.at(-1);
     if (order) go(benchOf(order));
-    else setRefusal(onCode ? text.notOfThisOrder({ code }) : text.noOrderUnder({ code }));
+    else setRejection(onCode ? text.notOfThisOrder({ code }) : text.noOrderUnder({ code }));
   };
   const submit = (event: SubmitEvent) => {
     const code = fieldsOf(event)["code"]!.trim();
     form.current!.reset();
     if (!code) return;
     const used = onCode?.(code);
-    setRefusal(typeof used === "string" ? used : "");
+    setRejection(typeof used === "string" ? used : "");
     if (!used) void run(() => openOrder(code));
   };
   return (
     <form class="stack" ref={form} onSubmit={submit}>
       <Field name="code" label={label} autoComplete="off" enterKeyHint="go" />
-      {refusal && (
+      {rejection && (
         <p class="notice danger" role="alert">
-          {refusal}
+          {rejection}
         </p>
       )}
       <Failure of={problem} />

@@ -15,7 +15,7 @@ import { shortId } from "../order/OrdersPage";
 import paths from "../paths.json";
 import { text } from "../text";
 import { Barcode } from "./Barcode";
-import { allOrders, isToGiveOut } from "./orders";
+import { allOrders, isReadyToFulfil } from "./orders";
 import { Recipient } from "./Recipient";
 import { lineTitleOf, loadTitles } from "../order/lineTitles";
 import { loadBox, withBox, type Box } from "./box";
@@ -76,7 +76,7 @@ async function load(query: URLSearchParams): Promise<Slips> {
   const search = { scope: "all", status: "PREPARING", q: query.get("q") ?? "" } as const;
   const found = id
     ? [await get(apiPath("/api/orders/{id}", { id }))]
-    : (await allOrders(search)).filter(isToGiveOut);
+    : (await allOrders(search)).filter(isReadyToFulfil);
   const orders: Order[] = [];
   const boxes = new Map<string, Box>();
   const printed = new Set<string>();

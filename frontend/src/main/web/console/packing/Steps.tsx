@@ -7,7 +7,7 @@ import { ScanField } from "./ScanField";
 import { TrackingFile } from "./TrackingFile";
 import { DialogButton } from "../Action";
 
-const PACE = 10_000;
+const POLL_MILLIS = 10_000;
 
 /**
  * Shows the steps of a packing day: print, pack and ship.
@@ -15,7 +15,7 @@ const PACE = 10_000;
  * @param q the text for which the list of orders is searched
  */
 export function Steps({ q, isPickupOnly }: { q: string | undefined; isPickupOnly: boolean }) {
-  const waiting = useLoaded(WAITING, () => PACE).data?.content;
+  const waiting = useLoaded(WAITING, () => POLL_MILLIS).data?.content;
   const first = waiting && nextOf(waiting);
   return (
     <>

@@ -7,7 +7,7 @@ export const benchOf = ({ id }: Order) => `/console/packing/${id}`;
 
 export const slipOf = ({ id }: Order) => `/console/packing/slips?order=${id}`;
 
-export const isToGiveOut = ({ status, hold }: Order) => status === "PREPARING" && !hold;
+export const isReadyToFulfil = ({ status, hold }: Order) => status === "PREPARING" && !hold;
 
 /** All orders that a search finds, page after page. */
 export async function allOrders(search: ParametersOf<"/api/orders">): Promise<Order[]> {
@@ -25,7 +25,7 @@ export async function allOrders(search: ParametersOf<"/api/orders">): Promise<Or
  * the next one in the list.
  */
 export function nextOf(waiting: Order[], current?: Order): Order | undefined {
-  const others = waiting.filter((it) => isToGiveOut(it) && it.id !== current?.id);
+  const others = waiting.filter((it) => isReadyToFulfil(it) && it.id !== current?.id);
   const later = others.filter((it) => !current || it.placedAt > current.placedAt);
   return [...later, ...others].find((it) => !it.packedAt) ?? later[0];
 }

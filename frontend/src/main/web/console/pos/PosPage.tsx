@@ -14,11 +14,11 @@ const words = text.pos;
 
 /** Sales at the POS, and the paid orders that they have left without their bottles. */
 export function PosPage() {
-  const { data, isAway, reload } = useLoaded("/api/products/shortages", () => 5_000);
+  const { data, isUnavailable, reload } = useLoaded("/api/products/shortages", () => 5_000);
   return (
     <Board title={text.areas.pos} action={may("stock") && <PosSale reload={reload} />}>
       <Section title={words.shortOrders}>
-        {isAway && <p role="status">{text.partAway}</p>}
+        {isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
         {data && <p>{data.length > 0 ? words.decide : words.noneShort}</p>}
       </Section>
       {data?.map((it) => (

@@ -4,14 +4,14 @@ import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
 import { Field, fieldsOf } from "../../common/Field";
 import { freshKey } from "../../common/idempotencyKey";
-import { repeatWhileAway } from "../../common/postOnce";
+import { retryWhileUnavailable } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { DialogButton } from "../Action";
 import { showOutcome } from "../Outcome";
 import { WineChoice } from "../stock/WineChoice";
 import { text } from "../text";
-import { affectsCustomers, Taking } from "./Taking";
+import { affectsCustomers, PosSaleSources } from "./PosSaleSources";
 
 const words = text.pos;
 
@@ -25,7 +25,7 @@ type Props = {
 export function PosSale({ wine, reload }: Props) {
   // The reference stays until the sale is answered, so that another attempt cannot count twice.
   const [reference, setReference] = useState(freshKey);
-  const [shown, setShown] = useState<{ taking: Api["PosSaleSources"]; isChanged: boolean }>();
+  const [shown, setPreview] = useState<{ taking: Api["PosSaleSources"]; isChanged: boolean }>();
   const { isBusy, problem, run } = useAction();
 
   const submit = (event: SubmitEvent) => {
@@ -33,7 +33,7 @@ export function PosSale({ wine, reload }: Props) {
     const { productId, sold } = fieldsOf<"productId" | "sold">(event);
     const lines = [{ productId: wine?.id ?? productId, quantity: -Number(sold) }];
     const send = (preview: boolean) =>
-      repeatWhileAway(() =>
+      retryWhileUnavailable(() =>
         call("POST", apiPath("/api/products/stock-updates", { preview }), {
           body: { kind: "DIFFERENCES", reference: `console/${reference}`, lines },
         }),
@@ -42,11 +42,11 @@ export function PosSale({ wine, reload }: Props) {
       // An order may have taken the free bottles since staff saw them.
       const taking = (await send(true)).wines[0]?.taking;
       if (taking && JSON.stringify(taking) !== JSON.stringify(shown?.taking)) {
-        setShown({ taking, isChanged: !!shown });
+        setPreview({ taking, isChanged: !!shown });
         return;
       }
       const { outcome } = (await send(false)).lines[0]!;
-      setShown(undefined);
+      setPreview(undefined);
       setReference(freshKey());
       await reload();
       form.closest("dialog")?.close();
@@ -60,7 +60,7 @@ export function PosSale({ wine, reload }: Props) {
           <WineChoice
             key={`wine ${reference}`}
             chosen={undefined}
-            onChoose={() => setShown(undefined)}
+            onChoose={() => setPreview(undefined)}
           />
         )}
         <Field
@@ -71,12 +71,12 @@ export function PosSale({ wine, reload }: Props) {
           hint={words.quantityHint}
           min={1}
           defaultValue="1"
-          onInput={() => setShown(undefined)}
+          onInput={() => setPreview(undefined)}
           required
         />
         <div class="stack" aria-live="polite">
           {shown?.isChanged && <p class="notice warning">{words.changed}</p>}
-          {shown && <Taking of={shown.taking} />}
+          {shown && <PosSaleSources of={shown.taking} />}
         </div>
         <Failure of={problem} />
         <button

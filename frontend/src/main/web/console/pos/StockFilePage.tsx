@@ -13,8 +13,8 @@ import paths from "../paths.json";
 import { Section } from "../Section";
 import { useFirstRows } from "../stock/useFirstRows";
 import { text } from "../text";
-import { instantOf } from "../typedTime";
-import { affectsCustomers, Taking } from "./Taking";
+import { instantOf } from "../timeInput";
+import { affectsCustomers, PosSaleSources } from "./PosSaleSources";
 
 type Result = Api["StockUpdateResult"];
 
@@ -27,7 +27,7 @@ export function StockFilePage() {
   // Only a preview that has new rows can be confirmed.
   const [shown, setShown] = useState<{ result: Result; confirm?: () => Promise<void> }>();
   const { isBusy, problem, run } = useAction();
-  const forget = () => {
+  const reset = () => {
     setShown(undefined);
     clearOutcome();
   };
@@ -62,7 +62,7 @@ export function StockFilePage() {
           fields={words.fields}
           button={text.pos.check}
           action={check}
-          onChange={forget}
+          onChange={reset}
           staysOpen
           hasNextStep={!!confirm}
         >
@@ -76,7 +76,7 @@ export function StockFilePage() {
                   checked={it === kind}
                   onChange={() => {
                     setKind(it);
-                    forget();
+                    reset();
                   }}
                   required
                 />
@@ -90,7 +90,7 @@ export function StockFilePage() {
             type="datetime-local"
             label={kind === "COUNT" ? words.countedAt : words.soldAt}
             hint={kind === "COUNT" ? words.countedAtHint : words.soldAtHint}
-            onInput={forget}
+            onInput={reset}
             required
           />
           {kind !== "COUNT" && (
@@ -99,7 +99,7 @@ export function StockFilePage() {
               label={text.reference}
               hint={words.referenceHint}
               maxLength={100}
-              onInput={forget}
+              onInput={reset}
             />
           )}
         </FileImport>
@@ -132,13 +132,13 @@ export function StockFilePage() {
 function Changes({ lines, wines }: Result) {
   const serious = wines.filter(({ taking }) => affectsCustomers(taking));
   const { shown, more } = useFirstRows([...new Set([...serious, ...wines])]);
-  const known = lines.filter(({ outcome }) => outcome === "ALREADY_RECORDED").length;
+  const alreadyRecorded = lines.filter(({ outcome }) => outcome === "ALREADY_RECORDED").length;
   const summary = words.changes({ count: wines.length });
   return (
     <>
       <p class={serious.length > 0 ? "notice warning" : "notice"} role="alert">
         {summary} {serious.length > 0 && words.serious({ count: serious.length })}{" "}
-        {known > 0 && words.known({ count: known })}
+        {alreadyRecorded > 0 && words.known({ count: alreadyRecorded })}
       </p>
       {wines.length > 0 && (
         <Table label={summary}>
@@ -150,7 +150,7 @@ function Changes({ lines, wines }: Result) {
                   <a href={`${paths.stock}/${productId}`}>{title}</a>
                 </td>
                 <td>{change > 0 ? `+${number(change)}` : number(change)}</td>
-                <td class="destination">{taking && <Taking of={taking} />}</td>
+                <td class="destination">{taking && <PosSaleSources of={taking} />}</td>
               </tr>
             ))}
           </tbody>

@@ -75,7 +75,7 @@ export function PriceChangePage({ id }: { id: string }) {
                 title={words.apply}
                 button={words.confirm(change)}
                 action={() => take("application")}
-                done={summaryOf}
+                successMessage={summaryOf}
                 isMain
               >
                 <p>{words.applyDetail}</p>
@@ -88,7 +88,7 @@ export function PriceChangePage({ id }: { id: string }) {
                 title={status === "UNDONE" ? words.undoRest : words.undo}
                 button={words.restore}
                 action={() => take("reversal")}
-                done={summaryOf}
+                successMessage={summaryOf}
               >
                 <p>{words.undoDetail}</p>
               </Action>

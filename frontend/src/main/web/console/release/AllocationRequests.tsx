@@ -40,7 +40,7 @@ export function AllocationRequests({ of, item }: { of: string; item: SaleItem })
                 <ConfirmButton
                   label={text.grant}
                   title={text.grantTitle}
-                  keep={text.keep}
+                  cancelLabel={text.keep}
                   action={async (fields) => {
                     const body = { quantity: Number(fields["quantity"]) };
                     update(

@@ -1,13 +1,13 @@
 import { Field } from "../../common/Field";
 import { shop } from "../../common/shop";
 import { text } from "../text";
-import { daysAfter } from "../typedTime";
+import { daysAfter } from "../timeInput";
 import { bound, Check, TimeField, type PlanForm } from "./planControls";
 import { AccountSafeguards } from "./Safeguards";
 
 const ENTRY_DAYS_MAX = 56;
 
-const minuteAfter = (typed: string) => typed && daysAfter(typed, 1 / (24 * 60));
+const minuteAfter = (formValues: string) => formValues && daysAfter(formValues, 1 / (24 * 60));
 
 /** A beacon proves something only to entrants who have seen the closed list before the draw. */
 const earliestDraw = (listClosesAt: string, usesBeacon: boolean) =>
@@ -15,7 +15,7 @@ const earliestDraw = (listClosesAt: string, usesBeacon: boolean) =>
 
 /** The times and the rules of a ballot. */
 export function BallotFields({ form }: { form: PlanForm }) {
-  const { startsAt, entriesUntil, listClosesAt, drawAt, items, usesBeacon } = form.typed;
+  const { startsAt, entriesUntil, listClosesAt, drawAt, items, usesBeacon } = form.formValues;
   const words = text.ballot;
   return (
     <>

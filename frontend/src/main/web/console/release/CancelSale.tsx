@@ -24,7 +24,7 @@ export const CancelSaleButton = ({ of, productId, title, detail, reload }: Props
   <ConfirmButton
     label={productId ? text.offer.cancelSale : text.cancelSale}
     title={title}
-    keep={text.keep}
+    cancelLabel={text.keep}
     class="danger"
     action={async (body: Fields<"message">) => {
       await call("POST", apiPath("/api/sales/{id}/cancellation", { id: of, productId }), { body });

@@ -10,11 +10,11 @@ import { text } from "../text";
 import { WineTitle } from "./ItemTable";
 
 const SIDES = ["free", "held", "sold", "withdrawn"] as const;
-const PACE = 5_000;
+const POLL_MILLIS = 5_000;
 
 /** Compares the counters in Redis and in PostgreSQL for each release that is running. */
 export function ReleaseCounters() {
-  const sales = useLoaded(apiPath("/api/sales", { size: 100 }), () => PACE).data?.content;
+  const sales = useLoaded(apiPath("/api/sales", { size: 100 }), () => POLL_MILLIS).data?.content;
   const running = sales?.filter(
     ({ status, ballot }) => !ballot && status !== "SCHEDULED" && status !== "CLOSED",
   );
@@ -33,7 +33,7 @@ export function ReleaseCounters() {
 
 function Comparison({ of: sale, productId }: { of: Sale; productId: string }) {
   const { id, name } = sale;
-  const audit = useLoaded(apiPath("/api/sales/{id}/audit", { id, productId }), () => PACE).data;
+  const audit = useLoaded(apiPath("/api/sales/{id}/audit", { id, productId }), () => POLL_MILLIS).data;
   if (!audit) return null;
   return (
     <Section

@@ -80,7 +80,7 @@ export function Entries({ of }: { of: string }) {
           cell: ({ at }) => `${isSameDay(at, now()) ? "" : `${day(at)} `}${seconds(at)}`,
         },
         { title: text.customer, cell: ({ customerId }) => <CustomerLink id={customerId} /> },
-        { title: text.told, cell: (entry) => wordFor(entry.outcome, text.entryOutcomes) },
+        { title: text.entryResult, cell: (entry) => wordFor(entry.outcome, text.entryOutcomes) },
         { title: text.place, cell: ({ number }) => number ?? "" },
         { title: text.order, cell: ({ orderId }) => orderId && <OrderLink id={orderId} /> },
       ]}
@@ -89,7 +89,7 @@ export function Entries({ of }: { of: string }) {
       aside={
         <select
           class="input"
-          aria-label={text.told}
+          aria-label={text.entryResult}
           value={outcome}
           onChange={({ currentTarget }) => change({ outcome: currentTarget.value, page: "" })}
         >

@@ -14,7 +14,7 @@ const ITEMS_MAX = 12;
 
 /** The wines of a release, an allocation or a ballot. Further wines appear only on request. */
 export function ItemFields({ form }: { form: PlanForm }) {
-  const { items } = form.typed;
+  const { items } = form.formValues;
   const addButton = useRef<HTMLButtonElement>(null);
   const words = text.offer;
   const isFull = items.length === ITEMS_MAX;
@@ -51,7 +51,7 @@ export function ItemFields({ form }: { form: PlanForm }) {
 }
 
 function Item({ form, index }: { form: PlanForm; index: number }) {
-  const { kind, items } = form.typed;
+  const { kind, items } = form.formValues;
   const item = items[index]!;
   const [firstChoice] = useState(item.productId);
   const wine = useWine(item.productId);
@@ -99,7 +99,7 @@ function Item({ form, index }: { form: PlanForm; index: number }) {
 
 /** An offer of one wine can be named after it, and one of several wines needs a name. */
 export function NameAndMinimum({ form }: { form: PlanForm }) {
-  const hasSeveral = form.typed.items.length > 1;
+  const hasSeveral = form.formValues.items.length > 1;
   return (
     <div class="side-by-side">
       <Field

@@ -24,8 +24,8 @@ type Props = { form: PlanForm };
 
 /** The fields of a sale that has not opened. Those that few sales need are folded away. */
 export function PlanFields({ form }: Props) {
-  const isBallot = form.typed.kind === "BALLOT";
-  const hasSeveral = form.typed.items.length > 1;
+  const isBallot = form.formValues.kind === "BALLOT";
+  const hasSeveral = form.formValues.items.length > 1;
   return (
     <>
       <ItemFields form={form} />
@@ -56,7 +56,7 @@ const ReleaseFields = ({ form }: Props) => (
       <TimeField
         {...bound(form, "endsAt")}
         label={text.closes}
-        min={form.typed.startsAt}
+        min={form.formValues.startsAt}
         required
       />
     </div>
@@ -68,13 +68,13 @@ const ReleaseFields = ({ form }: Props) => (
 /** The fields that can still be changed when a release has opened. */
 export const OpenedFields = ({ form, quantity }: Props & { quantity: number }) => (
   <>
-    <p class="soft">{text.plan.promised({ isBallot: form.typed.kind === "BALLOT" })}</p>
-    {form.typed.items.length === 1 && (
+    <p class="soft">{text.plan.promised({ isBallot: form.formValues.kind === "BALLOT" })}</p>
+    {form.formValues.items.length === 1 && (
       <Field
         {...boundItem(form, 0, "quantity")}
         type="number"
         label={text.bottles}
-        hint={form.typed.kind === "BALLOT" ? text.ballot.bottlesHint : text.moreBottlesHint}
+        hint={form.formValues.kind === "BALLOT" ? text.ballot.bottlesHint : text.moreBottlesHint}
         min={Math.min(1, quantity)}
         required
       />
@@ -87,7 +87,7 @@ export const OpenedFields = ({ form, quantity }: Props & { quantity: number }) =
 
 /** Lets VIP customers, or one of the merchant's groups, enter before all others. */
 function EarlyAccess({ form }: Props) {
-  const { forAllAt, groupId, items, startsAt, endsAt } = form.typed;
+  const { forAllAt, groupId, items, startsAt, endsAt } = form.formValues;
   const groups = useGroups().data;
   const [beginsOpen] = useState(!!forAllAt);
   const labelOf = (id: string) => {
@@ -135,7 +135,7 @@ function EarlyAccess({ form }: Props) {
 
 const PaymentMethods = ({ form }: Props) => (
   <SaleMethodFields
-    of={form.typed.paymentMethods}
+    of={form.formValues.paymentMethods}
     onChoose={(paymentMethods) => form.change({ paymentMethods })}
   />
 );
@@ -143,8 +143,8 @@ const PaymentMethods = ({ form }: Props) => (
 const PaymentWindow = ({ form }: Props) => (
   <DurationChoice
     {...bound(form, "paymentWindow")}
-    label={form.typed.kind === "BALLOT" ? text.ballot.paymentWindow : text.paymentWindow}
-    hint={form.typed.kind === "BALLOT" ? text.ballot.paymentWindowHint : text.paymentWindowHint}
+    label={form.formValues.kind === "BALLOT" ? text.ballot.paymentWindow : text.paymentWindow}
+    hint={form.formValues.kind === "BALLOT" ? text.ballot.paymentWindowHint : text.paymentWindowHint}
     none={text.shopsWindow}
     values={WINDOWS}
   />

@@ -10,11 +10,11 @@ import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
 import { Board } from "../Board";
-import { goWith } from "../Outcome";
+import { goWithMessage } from "../Outcome";
 import paths from "../paths.json";
 import { Section } from "../Section";
 import { text } from "../text";
-import { changesOf, newItem, planOf, proposedTimes, typedPlanOf, type TypedPlan } from "./plan";
+import { changesOf, newItem, planOf, proposedTimes, planValuesOf, type PlanValues } from "./plan";
 import { OpenedFields, PlanFields } from "./PlanFields";
 import { PlanPreview } from "./PlanPreview";
 import { NewStory, storyOf } from "./SaleStory";
@@ -25,7 +25,7 @@ export function NewPlanPage() {
   const [query] = useQuery();
   const kind = query.get("kind") === "ballot" ? "BALLOT" : "RELEASE";
   const [items] = useState(() => [newItem(query.get("wine") ?? "")]);
-  return <Plan key={kind} initial={{ ...typedPlanOf(), kind, items }} />;
+  return <Plan key={kind} initial={{ ...planValuesOf(), kind, items }} />;
 }
 
 export function ChangePlanPage({ id }: { id: string }) {
@@ -33,21 +33,21 @@ export function ChangePlanPage({ id }: { id: string }) {
   if (problem || sale?.status === "CLOSED") return <Board title={text.notFound} />;
   if (!sale) return <main id="main" class="page" aria-busy="true" />;
   // The key resets the form when the release opens, because fewer fields can be changed then.
-  return <Plan key={sale.status === "SCHEDULED"} sale={sale} initial={typedPlanOf(sale)} />;
+  return <Plan key={sale.status === "SCHEDULED"} sale={sale} initial={planValuesOf(sale)} />;
 }
 
 /** A browser cannot point at a wrong field that is folded away. */
 const unfold = ({ target }: Event) =>
   (target as Element).closest("details")?.toggleAttribute("open", true);
 
-function Plan({ sale, initial }: { sale?: Sale; initial: TypedPlan }) {
-  const [edits, setEdits] = useState<Partial<TypedPlan>>({});
+function Plan({ sale, initial }: { sale?: Sale; initial: PlanValues }) {
+  const [edits, setEdits] = useState<Partial<PlanValues>>({});
   const { productId } = (edits.items ?? initial.items)[0]!;
   const wine = useWine(productId);
   const wineBefore = useWine(sale?.productId);
   const { isBusy, problem, run } = useAction();
   const isNamedAfterWine = wineBefore && initial.name === titleOf(wineBefore);
-  const typed = {
+  const formValues = {
     ...initial,
     ...(!sale && proposedTimes(initial.kind, edits)),
     // A release that is named after its wine follows a change of the wine.
@@ -55,28 +55,28 @@ function Plan({ sale, initial }: { sale?: Sale; initial: TypedPlan }) {
     ...edits,
   };
   const form = {
-    typed,
-    change: (values: Partial<TypedPlan>) => setEdits((before) => ({ ...before, ...values })),
+    formValues,
+    change: (values: Partial<PlanValues>) => setEdits((before) => ({ ...before, ...values })),
   };
-  const isBallot = typed.kind === "BALLOT";
+  const isBallot = formValues.kind === "BALLOT";
   const { planSale, changeSale, planNow } = isBallot ? text.ballot : text;
   const { planned, detail } = isBallot ? text.ballot : text.plan;
-  const back = sale ? `${paths.sales}/${sale.id}` : paths.sales;
+  const backPath = sale ? `${paths.sales}/${sale.id}` : paths.sales;
 
   const save = async (fields: Fields) => {
-    const whole = { ...typed, name: await nameOf(typed) };
+    const whole = { ...formValues, name: await nameOf(formValues) };
     if (sale) {
       await call("PATCH", apiPath("/api/sales/{id}", { id: sale.id }), {
         body: changesOf(sale, whole),
       });
-      goWith(back, text.saved);
+      goWithMessage(backPath, text.saved);
     } else {
       const { id } = await postOnce("/api/sales", {
         ...planOf(whole),
         story: storyOf(fields),
-        ...(isBallot && { kind: typed.kind }),
+        ...(isBallot && { kind: formValues.kind }),
       });
-      goWith(`${paths.sales}/${id}`, planned);
+      goWithMessage(`${paths.sales}/${id}`, planned);
     }
   };
   const submit = (submitted: SubmitEvent) => {
@@ -99,7 +99,7 @@ function Plan({ sale, initial }: { sale?: Sale; initial: TypedPlan }) {
       </Section>
       <Section title={text.asCustomersWillSee} span={6}>
         <div class="stack">
-          <PlanPreview typed={typed} wine={wine} before={sale} />
+          <PlanPreview formValues={formValues} wine={wine} before={sale} />
           <p class="soft">{sale ? text.plan.changeDetail : detail}</p>
           {problem?.errors?.some(({ field }) => field === "ballot.usesBeacon") ? (
             <p class="notice danger" role="alert">
@@ -112,7 +112,7 @@ function Plan({ sale, initial }: { sale?: Sale; initial: TypedPlan }) {
             <button class="button primary large" form="plan" aria-disabled={isBusy}>
               {sale ? text.save : planNow}
             </button>
-            <a href={back}>{text.keep}</a>
+            <a href={backPath}>{text.keep}</a>
           </div>
         </div>
       </Section>

@@ -4,36 +4,36 @@ import { Tiers, WhoMayEnter } from "../../common/releaseConditions";
 import { itemsOf } from "../../common/sales";
 import { messages } from "../../messages";
 import { text } from "../text";
-import { itemOf, planOf, type TypedPlan } from "./plan";
+import { itemOf, planOf, type PlanValues } from "./plan";
 
-type Props = { typed: TypedPlan; wine: Wine | undefined; before: Sale | undefined };
+type Props = { formValues: PlanValues; wine: Wine | undefined; before: Sale | undefined };
 
 const RemindMe = () => <span class="button">{messages.release.remindMe({ isSet: false })}</span>;
 
 /** Shows a plan with the components that the storefront shows it with. */
-export function PlanPreview({ typed, wine, before }: Props) {
-  const { startsAt, endsAt, entriesUntil, listClosesAt, drawAt } = typed;
+export function PlanPreview({ formValues, wine, before }: Props) {
+  const { startsAt, endsAt, entriesUntil, listClosesAt, drawAt } = formValues;
   const lacksTime =
-    !startsAt || !endsAt || (typed.kind === "BALLOT" && !(entriesUntil && listClosesAt && drawAt));
-  if (!wine || !typed.items[0]!.quantity || lacksTime) {
+    !startsAt || !endsAt || (formValues.kind === "BALLOT" && !(entriesUntil && listClosesAt && drawAt));
+  if (!wine || !formValues.items[0]!.quantity || lacksTime) {
     return <p class="release-preview empty soft">{text.plan.noPreview}</p>;
   }
-  const plan = planOf(typed, before, false);
+  const plan = planOf(formValues, before, false);
   const status = before?.status ?? "SCHEDULED";
-  const items = typed.items
+  const items = formValues.items
     .filter((it) => it.productId && it.quantity)
     .map(itemOf)
     .map((item) => {
       const stored = before && itemsOf(before).find((it) => it.productId === item.productId);
-      const taken = stored ? stored.quantity - stored.remaining : 0;
-      return { ...item, status, remaining: Math.max(0, item.quantity - taken), waiting: 0 };
+      const sold = stored ? stored.quantity - stored.remaining : 0;
+      return { ...item, status, remaining: Math.max(0, item.quantity - sold), waiting: 0 };
     });
   const sale = {
     ...plan,
     ...items[0]!,
     id: "",
     now: plan.startsAt,
-    kind: typed.kind,
+    kind: formValues.kind,
     items,
     ballot: plan.ballot && { stage: "PLANNED", entries: 0, ...before?.ballot, ...plan.ballot },
   } as Sale;

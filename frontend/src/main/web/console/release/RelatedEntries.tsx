@@ -29,7 +29,7 @@ export function RelatedEntries({ sale, ballot }: { sale: Sale; ballot: BallotVie
   const isListOpen = !ballot.listHash && sale.status !== "CLOSED";
   const mayExclude = useSecondsLeft(ballot.exclusionsUntil) > 0 && isListOpen;
   const page = Number(useQuery()[0].get("related") ?? 0);
-  const { data, isAway, problem } = useLoaded(
+  const { data, isUnavailable, problem } = useLoaded(
     apiPath("/api/sales/{id}/related-entries", { id, page, size: 100 }),
   );
   const words = text.ballot.related;
@@ -37,7 +37,7 @@ export function RelatedEntries({ sale, ballot }: { sale: Sale; ballot: BallotVie
   const groups = [...new Set(entries.map(({ group }) => group))];
   return (
     <Section title={words.title}>
-      {isAway && <p role="status">{text.partAway}</p>}
+      {isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
       <Failure of={problem} />
       {data && (
         <p class="soft">

@@ -4,9 +4,9 @@ import { text } from "../text";
 
 /** The address of a release's page, to be pasted into a messenger. */
 export function ReleaseLink({ of }: { of: string }) {
-  const { tellCustomers, link, copyLink, copied, copyByHand, linkHint } = text.announcement;
+  const { notifyCustomers, link, copyLink, copied, copyByHand, linkHint } = text.announcement;
   return (
-    <Section title={tellCustomers}>
+    <Section title={notifyCustomers}>
       <CopyField
         value={`${location.origin}/sales/${of}`}
         words={{ label: link, copy: copyLink, copied, copyByHand, hint: linkHint }}

@@ -9,17 +9,17 @@ import { OrderLink, shortId } from "../order/OrdersPage";
 import { Section } from "../Section";
 import { text } from "../text";
 
-const PACE = 10_000;
+const POLL_MILLIS = 10_000;
 
 /** Shows groups of a release's orders that may have been placed by the same person. */
 export function Reviews({ of }: { of: string }) {
-  const { data, isAway, reload } = useLoaded(
+  const { data, isUnavailable, reload } = useLoaded(
     apiPath("/api/sales/{id}/reviews", { id: of }),
-    () => PACE,
+    () => POLL_MILLIS,
   );
   return (
     <Section title={text.review.title}>
-      {isAway && <p role="status">{text.partAway}</p>}
+      {isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
       {data?.length === 0 && <p class="soft">{text.review.none}</p>}
       {data?.map((group) => (
         <Group key={group.orders[0]!.id} of={group} reload={reload} />
@@ -86,8 +86,8 @@ function Group({
 
 function Decision({ order, reload }: { order: string; reload: () => Promise<void> }) {
   const words = text.review;
-  const post = async (what: "clearance" | "cancellation", body?: Api["Cancellation"]) => {
-    await call("POST", apiPath(`/api/orders/{id}/${what}`, { id: order }), { body });
+  const post = async (action: "clearance" | "cancellation", body?: Api["Cancellation"]) => {
+    await call("POST", apiPath(`/api/orders/{id}/${action}`, { id: order }), { body });
     await reload();
   };
   return (
@@ -95,21 +95,21 @@ function Decision({ order, reload }: { order: string; reload: () => Promise<void
       <ConfirmButton
         label={words.clear}
         title={words.clearTitle}
-        keep={text.keep}
+        cancelLabel={text.keep}
         action={() => post("clearance")}
       >
         <p>{words.clearDetail}</p>
       </ConfirmButton>
       <ConfirmButton
-        label={words.takeBack}
-        title={words.takeBackTitle}
-        keep={text.keep}
+        label={words.reject}
+        title={words.rejectTitle}
+        cancelLabel={text.keep}
         class="danger"
         action={({ message }) =>
           post("cancellation", { reason: words.title, ...(message && { message }) })
         }
       >
-        <p>{words.takeBackDetail}</p>
+        <p>{words.rejectDetail}</p>
         <CustomerMessage />
       </ConfirmButton>
     </div>

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { text } from "../text";
-import { thisMinute } from "../typedTime";
+import { thisMinute } from "../timeInput";
 import { bound, Check, DurationChoice, TimeField, type PlanForm } from "./planControls";
 
 const LOTTERIES = ["PT1M", "PT2M", "PT5M", "PT10M"];
@@ -17,11 +17,11 @@ function presetsWith(confirmedBefore: string) {
 
 /** The safeguards of a release. A preset only fills in the details, and is not stored. */
 export function Safeguards({ form }: { form: PlanForm }) {
-  const { typed, change } = form;
+  const { formValues, change } = form;
   const words = text.safeguards;
-  const presets = presetsWith(typed.confirmedBefore || thisMinute());
+  const presets = presetsWith(formValues.confirmedBefore || thisMinute());
   const chosen = presets.find(([, values]) =>
-    Object.entries(values).every(([name, value]) => typed[name as keyof typeof values] === value),
+    Object.entries(values).every(([name, value]) => formValues[name as keyof typeof values] === value),
   )?.[0];
   const [beginsOpen] = useState(!chosen);
   return (
@@ -69,7 +69,7 @@ export function AccountSafeguards({ form }: { form: PlanForm }) {
         {...bound(form, "confirmedBefore")}
         label={words.confirmedBefore}
         hint={words.confirmedHint}
-        max={form.typed.endsAt}
+        max={form.formValues.endsAt}
       />
       <Check form={form} name="boughtBefore" label={words.boughtBefore} />
       <Check form={form} name="reviewed" label={words.reviewed} />

@@ -133,7 +133,7 @@ function Changes({
       <Action
         title={text.receiveForSale}
         button={text.receiveNow}
-        done={text.received}
+        successMessage={text.received}
         isCumulative
         action={receive}
       >
@@ -141,7 +141,7 @@ function Changes({
         <Amount name="received" label={text.bottlesReceived} isRequired />
         <Field name="reference" label={text.reference} hint={text.referenceHint} required />
       </Action>
-      <Action title={text.offer.resize} button={text.save} done={text.saved} action={resize}>
+      <Action title={text.offer.resize} button={text.save} successMessage={text.saved} action={resize}>
         <Field
           key={quantity}
           name="total"

@@ -33,12 +33,12 @@ const SECONDS_MAX = 120;
 /** A sale with its bottles, its entries and their results. */
 export function SalePage({ id }: { id: string }) {
   const path = apiPath("/api/sales/{id}", { id });
-  const pace = (sale?: Sale) => (sale?.status === "CLOSED" ? undefined : 1_000);
-  const sale = useLoaded(path, pace);
+  const pollInterval = (sale?: Sale) => (sale?.status === "CLOSED" ? undefined : 1_000);
+  const sale = useLoaded(path, pollInterval);
   const it = sale.data;
   const statistics = useLoaded(
     it && !it.ballot ? apiPath("/api/sales/{id}/statistics", { id }) : undefined,
-    () => pace(it),
+    () => pollInterval(it),
   );
   if (sale.problem) {
     return <Board title={text.notFound} />;
@@ -139,7 +139,7 @@ function Actions({ sale, reload }: { sale: Sale; reload: () => Promise<void> }) 
           <ConfirmButton
             label={text.pause}
             title={text.pauseTitle}
-            keep={text.keepSelling}
+            cancelLabel={text.keepSelling}
             action={() => change("pause")}
           >
             <p>{text.pauseSaleDetail}</p>
@@ -149,7 +149,7 @@ function Actions({ sale, reload }: { sale: Sale; reload: () => Promise<void> }) 
           <ConfirmButton
             label={text.close}
             title={words.closeTitle}
-            keep={text.keepSelling}
+            cancelLabel={text.keepSelling}
             class="danger"
             action={() => change("close")}
           >

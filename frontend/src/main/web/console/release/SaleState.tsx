@@ -5,7 +5,7 @@ import { text } from "../text";
 type State = Pick<Sale, "status" | "cancellationMessage" | "missing" | "ballot"> &
   Partial<Pick<Sale, "items">>;
 
-const saleLook = ({ status }: State) =>
+const saleBadge = ({ status }: State) =>
   ({ SCHEDULED: "", OPEN: "success", SOLD_OUT: "warning", PAUSED: "warning", CLOSED: "ended" })[
     status
   ];
@@ -18,7 +18,7 @@ export function SaleState({ of: it }: { of: State }) {
   const missing = it.items ? sumOf(it.items, "missing") : (it.missing ?? 0);
   return (
     <>
-      <span class={`badge ${isWaiting ? "warning" : saleLook(it)}`}>
+      <span class={`badge ${isWaiting ? "warning" : saleBadge(it)}`}>
         {it.cancellationMessage ? text.offer.saleCancelled : state}
       </span>{" "}
       {missing > 0 && <span class="badge danger">{text.missingShort({ units: missing })}</span>}

@@ -28,10 +28,10 @@ export function storyOf(fields: Fields) {
  * Returns the texts that the merchant has typed. `textOf` has copied one of them to the empty
  * fields, and such a copy would keep the old wording after a change.
  */
-function typedOf(saved: ByLanguage & { en: string }): ByLanguage {
+function valuesOf(saved: ByLanguage & { en: string }): ByLanguage {
   const original = localized(saved) === saved.en ? language : "en";
-  const typed = languages.filter((it) => it === original || saved[it] !== saved.en);
-  return Object.fromEntries(typed.map((it) => [it, saved[it] ?? saved.en]));
+  const storyLanguages = languages.filter((it) => it === original || saved[it] !== saved.en);
+  return Object.fromEntries(storyLanguages.map((it) => [it, saved[it] ?? saved.en]));
 }
 
 const StoryFields = ({ saved = {} }: { saved?: Api["SaleStory"] }) => (
@@ -39,7 +39,7 @@ const StoryFields = ({ saved = {} }: { saved?: Api["SaleStory"] }) => (
     <AllLanguages
       name="story"
       label={words.text}
-      value={saved.text && typedOf(saved.text)}
+      value={saved.text && valuesOf(saved.text)}
       rows={5}
       maxLength={LENGTH_MAX}
     />
@@ -58,7 +58,7 @@ const StoryFields = ({ saved = {} }: { saved?: Api["SaleStory"] }) => (
 /** The story in the form that plans a sale. */
 export const NewStory = ({ isAllocation = false }) => (
   <details>
-    <summary>{words.tell}</summary>
+    <summary>{words.addStory}</summary>
     <div class="stack">
       <p class="soft">{words.shownWhere({ isAllocation })}</p>
       <StoryFields />
@@ -92,7 +92,7 @@ export function SaleStory({
           <Action
             title={data.text || data.picture ? words.change : words.write}
             button={words.save}
-            done={text.saved}
+            successMessage={text.saved}
             action={save}
             isWide
           >

@@ -11,7 +11,7 @@ export const WriteOff = ({ of, productId, reload }: Props) => (
   <Action
     title={text.writeOff.title}
     button={text.writeOff.button}
-    done={text.writeOff.done}
+    successMessage={text.writeOff.done}
     isDangerous
     isCumulative
     action={async ({ broken, reason }: Fields<"broken" | "reason">) => {

@@ -1,56 +1,56 @@
 import type { Api, Sale } from "../../common/api";
 import { itemsOf } from "../../common/sales";
 import type { SaleItem } from "../api";
-import { amountOf, typedAmount } from "../MoneyField";
-import { daysAfter, eveningIn, instantOf, minuteOf } from "../typedTime";
+import { amountOf, amountInput } from "../MoneyField";
+import { daysAfter, eveningIn, instantOf, minuteOf } from "../timeInput";
 
 type Kind = "RELEASE" | "ALLOCATION" | "BALLOT";
 
 /** The values of the form that plans a release, an allocation or a ballot. */
-export type TypedPlan = ReturnType<typeof typedPlanOf>;
-export type TypedItem = ReturnType<typeof typedItemOf>;
+export type PlanValues = ReturnType<typeof planValuesOf>;
+export type ItemValues = ReturnType<typeof itemValuesOf>;
 
 /** @param key identifies the item's fields. A stored item has the id of its wine. */
-const typedItemOf = (key: string, item: Partial<SaleItem>) => ({
+const itemValuesOf = (key: string, item: Partial<SaleItem>) => ({
   key,
   productId: item.productId ?? "",
   quantity: String(item.quantity ?? ""),
   perCustomer: String(item.perCustomer ?? 1),
-  price: typedAmount(item.price),
+  price: amountInput(item.price),
   firstQuantity: String(item.tiers?.[0]?.quantity ?? ""),
 });
 
 let itemsAdded = 0;
 
-export const newItem = (productId = "") => typedItemOf(String(itemsAdded++), { productId });
+export const newItem = (productId = "") => itemValuesOf(String(itemsAdded++), { productId });
 
 /** Proposes the times that the merchant has not typed. Each follows the one before it. */
-export function proposedTimes(kind: Kind, typed: Partial<Record<Time, string>>) {
-  const startsAt = typed.startsAt || eveningIn(3);
-  const entriesUntil = typed.entriesUntil || daysAfter(startsAt, 7);
-  const listClosesAt = typed.listClosesAt || daysAfter(entriesUntil, 1);
-  const drawAt = typed.drawAt || daysAfter(listClosesAt, 1);
+export function proposedTimes(kind: Kind, formValues: Partial<Record<Time, string>>) {
+  const startsAt = formValues.startsAt || eveningIn(3);
+  const entriesUntil = formValues.entriesUntil || daysAfter(startsAt, 7);
+  const listClosesAt = formValues.listClosesAt || daysAfter(entriesUntil, 1);
+  const drawAt = formValues.drawAt || daysAfter(listClosesAt, 1);
   const endsAt = daysAfter(kind === "BALLOT" ? drawAt : startsAt, 7);
   return { startsAt, entriesUntil, listClosesAt, drawAt, endsAt };
 }
 
 type Time = "startsAt" | "entriesUntil" | "listClosesAt" | "drawAt";
 
-const typedTime = (at: string | undefined) => (at ? minuteOf(at) : "");
+const timeInput = (at: string | undefined) => (at ? minuteOf(at) : "");
 
 /** Returns the form's values for a sale, or those with which a new one begins. */
-export function typedPlanOf(sale?: Sale) {
+export function planValuesOf(sale?: Sale) {
   const { tiers = [], safeguards = {}, ballot }: Partial<Sale> = sale ?? {};
   return {
     kind: (sale?.kind ?? "RELEASE") as Kind,
     name: sale?.name ?? "",
-    items: sale ? itemsOf(sale).map((it) => typedItemOf(it.productId, it)) : [newItem()],
+    items: sale ? itemsOf(sale).map((it) => itemValuesOf(it.productId, it)) : [newItem()],
     minimumBottles: String(sale?.minimumBottles || ""),
-    startsAt: typedTime(sale?.startsAt),
-    entriesUntil: typedTime(ballot?.entriesUntil),
-    listClosesAt: typedTime(ballot?.listClosesAt),
-    drawAt: typedTime(ballot?.drawAt),
-    endsAt: typedTime(sale?.endsAt),
+    startsAt: timeInput(sale?.startsAt),
+    entriesUntil: timeInput(ballot?.entriesUntil),
+    listClosesAt: timeInput(ballot?.listClosesAt),
+    drawAt: timeInput(ballot?.drawAt),
+    endsAt: timeInput(sale?.endsAt),
     winsMax: String(ballot?.winsMax ?? ""),
     usesBeacon: !ballot || !!ballot.beacon,
     hasWaitlist: sale?.hasWaitlist ?? true,
@@ -59,15 +59,15 @@ export function typedPlanOf(sale?: Sale) {
     forAllAt: tiers.length > 1 ? minuteOf(tiers.at(-1)!.opensAt) : "",
     groupId: tiers[0]?.groupId ?? "",
     lotteryWindow: safeguards.lotteryWindow ?? "",
-    confirmedBefore: typedTime(safeguards.confirmedBefore),
+    confirmedBefore: timeInput(safeguards.confirmedBefore),
     boughtBefore: !!safeguards.boughtBefore,
     reviewed: !!safeguards.reviewed,
   };
 }
 
 /** The form's times have no seconds, so an unchanged time would move if it were read again. */
-const instantOr = (stored: string | undefined, typed: string) =>
-  stored && minuteOf(stored) === typed ? stored : instantOf(typed);
+const instantOr = (stored: string | undefined, formValues: string) =>
+  stored && minuteOf(stored) === formValues ? stored : instantOf(formValues);
 
 /**
  * Converts the form's values to those of the API.
@@ -75,43 +75,43 @@ const instantOr = (stored: string | undefined, typed: string) =>
  * @param before the release that is being changed
  * @param listsItems false for the API's short form, which has the fields of the only wine on top
  */
-export function planOf(typed: TypedPlan, before?: Sale, listsItems = typed.items.length > 1) {
-  const startsAt = instantOr(before?.startsAt, typed.startsAt);
-  const tiers = typed.items.map((item) =>
-    tiersOf(typed, item, startsAt, storedTiers(item, before)),
+export function planOf(formValues: PlanValues, before?: Sale, listsItems = formValues.items.length > 1) {
+  const startsAt = instantOr(before?.startsAt, formValues.startsAt);
+  const tiers = formValues.items.map((item) =>
+    tiersOf(formValues, item, startsAt, storedTiers(item, before)),
   );
-  const items = typed.items.map((item, index) => ({
+  const items = formValues.items.map((item, index) => ({
     ...itemOf(item),
     tiers: tiers[index]?.map(({ quantity, perCustomer }) => ({ quantity, perCustomer })),
   }));
   return {
-    name: typed.name,
-    ...(listsItems ? { items } : itemOf(typed.items[0]!)),
-    minimumBottles: Number(typed.minimumBottles),
+    name: formValues.name,
+    ...(listsItems ? { items } : itemOf(formValues.items[0]!)),
+    minimumBottles: Number(formValues.minimumBottles),
     startsAt,
-    endsAt: instantOr(before?.endsAt, typed.endsAt),
-    hasWaitlist: typed.kind === "RELEASE" && typed.hasWaitlist,
-    paymentWindow: typed.paymentWindow || undefined,
-    paymentMethods: typed.paymentMethods.length > 0 ? typed.paymentMethods : undefined,
+    endsAt: instantOr(before?.endsAt, formValues.endsAt),
+    hasWaitlist: formValues.kind === "RELEASE" && formValues.hasWaitlist,
+    paymentWindow: formValues.paymentWindow || undefined,
+    paymentMethods: formValues.paymentMethods.length > 0 ? formValues.paymentMethods : undefined,
     tiers: listsItems ? tiers[0]?.map(withoutLimits) : tiers[0],
-    ballot: typed.kind === "BALLOT" ? ballotOf(typed, before?.ballot) : undefined,
-    safeguards: safeguardsOf(typed, before?.safeguards),
+    ballot: formValues.kind === "BALLOT" ? ballotOf(formValues, before?.ballot) : undefined,
+    safeguards: safeguardsOf(formValues, before?.safeguards),
   };
 }
 
-export const itemOf = ({ productId, quantity, perCustomer, price }: TypedItem) => ({
+export const itemOf = ({ productId, quantity, perCustomer, price }: ItemValues) => ({
   productId,
   quantity: Number(quantity),
   perCustomer: Number(perCustomer),
   price: price ? amountOf(price) : undefined,
 });
 
-const ballotOf = (typed: TypedPlan, before: Sale["ballot"]) => ({
-  entriesUntil: instantOr(before?.entriesUntil, typed.entriesUntil),
-  listClosesAt: instantOr(before?.listClosesAt, typed.listClosesAt),
-  drawAt: instantOr(before?.drawAt, typed.drawAt),
-  winsMax: typed.winsMax && typed.items.length > 1 ? Number(typed.winsMax) : undefined,
-  usesBeacon: typed.usesBeacon,
+const ballotOf = (formValues: PlanValues, before: Sale["ballot"]) => ({
+  entriesUntil: instantOr(before?.entriesUntil, formValues.entriesUntil),
+  listClosesAt: instantOr(before?.listClosesAt, formValues.listClosesAt),
+  drawAt: instantOr(before?.drawAt, formValues.drawAt),
+  winsMax: formValues.winsMax && formValues.items.length > 1 ? Number(formValues.winsMax) : undefined,
+  usesBeacon: formValues.usesBeacon,
 });
 
 /** Returns the part of a tier that all wines of an offer share. */
@@ -121,14 +121,14 @@ const withoutLimits = ({ grade, groupId, opensAt }: Api["Tier"]) => ({
   opensAt,
 });
 
-const storedTiers = ({ key }: TypedItem, sale: Sale | undefined) =>
+const storedTiers = ({ key }: ItemValues, sale: Sale | undefined) =>
   sale &&
   (itemsOf(sale).find((it) => it.productId === key)?.tiers ?? sale.tiers?.map(withoutLimits));
 
 /** The API allows more tiers and limits than the form has fields for. They are kept. */
 function tiersOf(
-  { forAllAt, groupId }: TypedPlan,
-  { firstQuantity }: TypedItem,
+  { forAllAt, groupId }: PlanValues,
+  { firstQuantity }: ItemValues,
   startsAt: string,
   before: Api["Tier"][] = [],
 ): Api["Tier"][] | undefined {
@@ -149,7 +149,7 @@ function tiersOf(
 }
 
 function safeguardsOf(
-  { lotteryWindow, confirmedBefore, boughtBefore, reviewed }: TypedPlan,
+  { lotteryWindow, confirmedBefore, boughtBefore, reviewed }: PlanValues,
   before: Sale["safeguards"],
 ) {
   const chosen = {
@@ -164,10 +164,10 @@ function safeguardsOf(
 }
 
 /** Returns only what was changed, with null for what was removed. */
-export function changesOf(sale: Sale, typed: TypedPlan): Api["SalePatch"] {
-  const listsItems = itemsOf(sale).length > 1 || typed.items.length > 1;
-  const before: Record<string, unknown> = planOf(typedPlanOf(sale), sale, listsItems);
-  const after: Record<string, unknown> = planOf(typed, sale, listsItems);
+export function changesOf(sale: Sale, formValues: PlanValues): Api["SalePatch"] {
+  const listsItems = itemsOf(sale).length > 1 || formValues.items.length > 1;
+  const before: Record<string, unknown> = planOf(planValuesOf(sale), sale, listsItems);
+  const after: Record<string, unknown> = planOf(formValues, sale, listsItems);
   const changed = Object.keys(after).filter(
     (name) => JSON.stringify(after[name]) !== JSON.stringify(before[name]),
   );

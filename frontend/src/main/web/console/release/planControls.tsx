@@ -2,32 +2,32 @@ import type { ComponentProps } from "preact";
 import { useId } from "preact/hooks";
 import { Field } from "../../common/Field";
 import { duration, secondsOf } from "../../common/format";
-import type { TypedItem, TypedPlan } from "./plan";
+import type { ItemValues, PlanValues } from "./plan";
 
-export type PlanForm = { typed: TypedPlan; change: (values: Partial<TypedPlan>) => void };
+export type PlanForm = { formValues: PlanValues; change: (values: Partial<PlanValues>) => void };
 
 type NameOf<Value> = {
-  [Name in keyof TypedPlan]: TypedPlan[Name] extends Value ? Name : never;
-}[keyof TypedPlan];
+  [Name in keyof PlanValues]: PlanValues[Name] extends Value ? Name : never;
+}[keyof PlanValues];
 
 /** Returns the attributes that tie a field to a value of the plan. */
-export const bound = ({ typed, change }: PlanForm, name: NameOf<string>) => ({
+export const bound = ({ formValues, change }: PlanForm, name: NameOf<string>) => ({
   name,
-  value: typed[name],
+  value: formValues[name],
   onInput: (event: { currentTarget: { value: string } }) =>
     change({ [name]: event.currentTarget.value }),
 });
 
 export const changeItem = (
-  { typed, change }: PlanForm,
+  { formValues, change }: PlanForm,
   index: number,
-  values: Partial<TypedItem>,
-) => change({ items: typed.items.map((it, at) => (at === index ? { ...it, ...values } : it)) });
+  values: Partial<ItemValues>,
+) => change({ items: formValues.items.map((it, at) => (at === index ? { ...it, ...values } : it)) });
 
 /** Returns the attributes that tie a field to a value of one wine. */
-export const boundItem = (form: PlanForm, index: number, name: keyof TypedItem) => ({
+export const boundItem = (form: PlanForm, index: number, name: keyof ItemValues) => ({
   name,
-  value: form.typed.items[index]![name],
+  value: form.formValues.items[index]![name],
   onInput: (event: { currentTarget: { value: string } }) =>
     changeItem(form, index, { [name]: event.currentTarget.value }),
 });
@@ -43,7 +43,7 @@ export const Check = ({ form, name, label }: CheckProps) => (
   <label class="check">
     <input
       type="checkbox"
-      checked={form.typed[name]}
+      checked={form.formValues[name]}
       onChange={({ currentTarget }) => form.change({ [name]: currentTarget.checked })}
     />
     <span>{label}</span>

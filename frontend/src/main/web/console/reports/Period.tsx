@@ -1,5 +1,5 @@
 import { Field, fieldsOf } from "../../common/Field";
-import { thisMinute } from "../typedTime";
+import { thisMinute } from "../timeInput";
 import { text } from "../text";
 
 /** The first and the last day, as in 2026-03-01. */

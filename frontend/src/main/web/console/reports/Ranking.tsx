@@ -35,7 +35,7 @@ type Props = {
 export function Ranking({ title, subject, rows, count, rest = [] }: Props) {
   const [isOpen, setOpen] = useState(false);
   const words = text.report;
-  const shown = isOpen ? rows : rows.slice(0, SHOWN_AT_FIRST);
+  const visibleRows = isOpen ? rows : rows.slice(0, SHOWN_AT_FIRST);
   const others = rest.filter(({ figures }) => figures.orders || figures.returned || figures.vat);
   return (
     <Section title={title}>
@@ -51,7 +51,7 @@ export function Ranking({ title, subject, rows, count, rest = [] }: Props) {
           </tr>
         </thead>
         <tbody>
-          {[...shown, ...others].map(({ name, detail, figures }) => (
+          {[...visibleRows, ...others].map(({ name, detail, figures }) => (
             <tr>
               <th scope="row" class="ranked">
                 {name} {detail && <span class="soft">· {detail}</span>}
@@ -67,10 +67,10 @@ export function Ranking({ title, subject, rows, count, rest = [] }: Props) {
           ))}
         </tbody>
       </Table>
-      {shown.length < rows.length ? (
+      {visibleRows.length < rows.length ? (
         <p>
           <button class="link" type="button" onClick={() => setOpen(true)}>
-            {words.more({ rows: rows.length - shown.length })}
+            {words.more({ rows: rows.length - visibleRows.length })}
           </button>
         </p>
       ) : (

@@ -39,7 +39,7 @@ type Props = {
 };
 
 function Sales({ path, days, choose }: Props) {
-  const { data: report, problem, isAway } = useLoaded(path);
+  const { data: report, problem, isUnavailable } = useLoaded(path);
   const saving = useAction();
   const save = () => download(path, days ? `sales-${days.from}-${days.until}.xlsx` : "sales.xlsx");
   const isEmpty = report?.counts.customers === 0;
@@ -75,7 +75,7 @@ function Sales({ path, days, choose }: Props) {
         ) : (
           <Failure of={problem ?? saving.problem} />
         )}
-        {isAway && <p class="notice warning">{text.partAway}</p>}
+        {isUnavailable && <p class="notice warning">{text.serviceUnavailable}</p>}
         {!report && !problem && <p aria-busy="true">…</p>}
         {report && (isEmpty ? <p>{words.nothing}</p> : <Total of={report.total} />)}
         <p class="soft">{words.rule}</p>

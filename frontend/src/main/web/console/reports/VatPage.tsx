@@ -27,7 +27,7 @@ export function VatPage() {
 
 function Report({ days, choose }: { days: Days; choose: (days: Days) => void }) {
   const path = apiPath("/api/reports/vat", days);
-  const { data: report, problem, isAway } = useLoaded(path);
+  const { data: report, problem, isUnavailable } = useLoaded(path);
   const saving = useAction();
   const save = () => download(path, `vat-${days.from}-${days.until}.xlsx`);
   return (
@@ -57,7 +57,7 @@ function Report({ days, choose }: { days: Days; choose: (days: Days) => void }) 
         ) : (
           <Failure of={problem ?? saving.problem} />
         )}
-        {isAway && <p class="notice warning">{text.partAway}</p>}
+        {isUnavailable && <p class="notice warning">{text.serviceUnavailable}</p>}
         {!report && !problem && <p aria-busy="true">…</p>}
         {report && (report.rates.length > 0 ? <Rates of={report} /> : <p>{text.report.nothing}</p>)}
         <p class="soft">{words.rateRule}</p>

@@ -6,7 +6,7 @@ import { Section } from "../Section";
 import { text } from "../text";
 import { SagaSequence } from "./SagaSequence";
 
-const PACE = 15_000;
+const POLL_MILLIS = 15_000;
 
 /** An order's sequence diagram, with links to its trace and its dead letters. */
 export const SagaSection = ({ saga }: { saga: Saga }) => (
@@ -26,7 +26,7 @@ export const SagaSection = ({ saga }: { saga: Saga }) => (
 
 function DeadLetterLink({ id }: { id: string }) {
   const path = apiPath("/api/dead-letters", { status: "WAITING", q: id, size: 1 });
-  const count = useLoaded(path, () => PACE).data?.page.totalElements ?? 0;
+  const count = useLoaded(path, () => POLL_MILLIS).data?.page.totalElements ?? 0;
   return (
     count > 0 && (
       <a class="badge danger" href={`${paths.deadLetters}?q=${id}`}>

@@ -16,7 +16,7 @@ import { Section } from "../Section";
 import { SagaOverview } from "./SagaOverview";
 import { StateName } from "./StateName";
 
-const PACE = 2_000;
+const POLL_MILLIS = 2_000;
 const FILTERS = ["state", "phase", "reason", "stuck"] as const;
 
 const ORDER: Column<Saga>[] = [
@@ -30,7 +30,7 @@ const COLUMNS: Column<Saga>[] = [
     title: text.state,
     cell: (saga) => (
       <div class="row">
-        <span class={`badge ${lookOf(saga)}`}>
+        <span class={`badge ${badgeOf(saga)}`}>
           <StateName state={saga.state} />
         </span>
         <span class="soft">
@@ -65,7 +65,7 @@ export const Stuck = ({ span }: { span: number }) => (
       },
       { title: text.since, cell: ({ since }) => <Since at={since} />, isAmount: true },
       {
-        title: text.asked,
+        title: text.requestedAt,
         cell: ({ pendingCommand }) => number(pendingCommand?.attempts ?? 0),
         isAmount: true,
       },
@@ -117,8 +117,8 @@ export function SagasPage() {
 }
 
 function LiveOverview() {
-  const summary = useLoaded("/api/sagas/summary", () => PACE);
-  const pending = useLoaded("/api/orders/pending", () => PACE);
+  const summary = useLoaded("/api/sagas/summary", () => POLL_MILLIS);
+  const pending = useLoaded("/api/orders/pending", () => POLL_MILLIS);
   return (
     <Section
       title={text.saga.machine}
@@ -133,7 +133,7 @@ function LiveOverview() {
             : `${paths.sagas}?state=${state}`
         }
       />
-      {(summary.isAway || pending.isAway) && <p role="status">{text.partAway}</p>}
+      {(summary.isUnavailable || pending.isUnavailable) && <p role="status">{text.serviceUnavailable}</p>}
     </Section>
   );
 }
@@ -163,7 +163,7 @@ function SearchResults() {
   );
 }
 
-const lookOf = ({ stuckReason, state }: Saga) =>
+const badgeOf = ({ stuckReason, state }: Saga) =>
   stuckReason
     ? "warning"
     : state === "ORDER_PAID"

@@ -36,13 +36,13 @@ export function stagesOf(log: LogEntry[]): Stage[] {
 }
 
 function rowsOf(log: LogEntry[]): Row[] {
-  const unanswered = new Map<string, string>();
+  const awaitingReply = new Map<string, string>();
   return log.map((entry, index) => {
     const { commandId, at, kind } = entry;
     if (!commandId) return entry;
-    const sentAt = unanswered.get(commandId);
-    if (isSent(entry)) unanswered.set(commandId, at);
-    else unanswered.delete(commandId);
+    const sentAt = awaitingReply.get(commandId);
+    if (isSent(entry)) awaitingReply.set(commandId, at);
+    else awaitingReply.delete(commandId);
     const isTimeout = kind === "RESENT" && log[index - 1]?.kind !== "OPERATOR";
     return sentAt ? { ...entry, waited: between(sentAt, at), isTimeout } : entry;
   });

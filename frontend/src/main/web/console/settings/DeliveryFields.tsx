@@ -24,7 +24,7 @@ type Zone = Partial<Omit<Api["DeliveryZone"], "prices">> & { prices: Price[] };
 
 const byName = (a: string, b: string) => a.localeCompare(b, language);
 
-const optionalAmount = (typed: string | undefined) => (typed ? amountOf(typed) : undefined);
+const optionalAmount = (input: string | undefined) => (input ? amountOf(input) : undefined);
 
 function vatOf(fields: Fields, zone: string) {
   const kind = fields[`${zone}.vat`] as VatKind;

@@ -5,7 +5,7 @@ import { date, duration, money, secondsOf } from "../../common/format";
 import { languages, type ByLanguage } from "../../common/language";
 import { languageName } from "../languageName";
 import { text } from "../text";
-import { instantOf } from "../typedTime";
+import { instantOf } from "../timeInput";
 import { boundsOf, type SectionName, type SettingsChange } from "./values";
 
 const words = text.settings;

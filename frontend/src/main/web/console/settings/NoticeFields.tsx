@@ -16,12 +16,12 @@ const words = text.settings.notices;
  */
 export function noticesOf({ requiredNotices, settings }: View, fields: Fields) {
   const required = requiredNotices.map(({ kind }) => kind);
-  const typed = required.flatMap((kind) => {
+  const entered = required.flatMap((kind) => {
     const content = textOf(fields, kind);
     return content ? [{ kind, content }] : [];
   });
   const others = settings.notices.supplied.filter(({ kind }) => !required.includes(kind));
-  return { supplied: [...typed, ...others] };
+  return { supplied: [...entered, ...others] };
 }
 
 type Props = { required: Api["RequiredNotice"][]; saved: Api["LegalNotice"][] };

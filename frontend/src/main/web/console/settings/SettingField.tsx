@@ -77,7 +77,7 @@ export function SettingField(props: Props) {
 }
 
 /** Reads the inputs of a form that are named after the section's settings, as the API takes them. */
-export function typedSettings(section: SectionName, form: HTMLFormElement) {
+export function settingsInForm(section: SectionName, form: HTMLFormElement) {
   const entries = Object.entries(boundsOf(section)).flatMap(([name, { kind }]) => {
     const input = form.elements.namedItem(name);
     return input instanceof HTMLInputElement && kind !== "list"

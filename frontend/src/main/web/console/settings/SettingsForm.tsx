@@ -11,7 +11,7 @@ import { Board } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
 import { Differences, labelOf } from "./Differences";
-import { typedSettings } from "./SettingField";
+import { settingsInForm } from "./SettingField";
 import { lastChangeOf, type SectionName, type Settings, type View } from "./values";
 
 const words = text.settings;
@@ -23,11 +23,11 @@ type BoardProps = { title: string; children: (latest: Latest) => ComponentChildr
 
 /** A page of forms, which are shown once the settings are loaded. */
 export function SettingsBoard({ title, children }: BoardProps) {
-  const { data: view, problem, isAway, reload } = useLoaded("/api/settings");
-  if (!view && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
+  const { data: view, problem, isUnavailable, reload } = useLoaded("/api/settings");
+  if (!view && !problem && !isUnavailable) return <main id="main" class="page" aria-busy="true" />;
   return (
     <Board title={title}>
-      {view ? children({ view, reload }) : isAway && <p role="status">{text.partAway}</p>}
+      {view ? children({ view, reload }) : isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
       <Failure of={problem} />
     </Board>
   );
@@ -80,21 +80,21 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
   const { isBusy, problem, run } = useAction();
   const [edited, setEdited] = useState<View>();
   const [isSaved, setSaved] = useState(false);
-  const shown = edited ?? latest.view;
-  const last = lastChangeOf(shown, section);
+  const currentView = edited ?? latest.view;
+  const last = lastChangeOf(currentView, section);
   const changesIn = (view: View) => [section, props.also].map((it) => it && lastChangeOf(view, it));
-  const newer = changesIn(latest.view).find((it) => it && it.version > shown.settings.version);
+  const newer = changesIn(latest.view).find((it) => it && it.version > currentView.settings.version);
 
   const edit = () => {
-    setEdited(shown);
+    setEdited(currentView);
     setSaved(false);
   };
   const submit = (event: SubmitEvent) => {
     const fields = fieldsOf(event);
-    const typed = typedSettings(section, event.currentTarget as HTMLFormElement);
+    const entered = settingsInForm(section, event.currentTarget as HTMLFormElement);
     const body = {
-      basedOn: shown.settings.version,
-      value: { ...partsOf?.(fields), ...typed },
+      basedOn: currentView.settings.version,
+      value: { ...partsOf?.(fields), ...entered },
     } as Edit<SectionName>;
     const path = PATHS[section as SectionName];
     edit();
@@ -111,11 +111,11 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
       <form class="stack" onSubmit={submit} onInput={edit}>
         <div
           class="stack"
-          key={changesIn(shown)
+          key={changesIn(currentView)
             .map((it) => it?.version)
             .join()}
         >
-          {children(shown.settings)}
+          {children(currentView.settings)}
         </div>
         {newer && !isBusy ? (
           <div class="notice warning stack" role="alert">
@@ -128,7 +128,7 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
             </div>
           </div>
         ) : (
-          problem?.code !== "SETTINGS_CHANGED" && <Refusal of={problem} section={section} />
+          problem?.code !== "SETTINGS_CHANGED" && <Rejection of={problem} section={section} />
         )}
         <div class="row">
           <button class={edited ? "button primary" : "button"} aria-disabled={isBusy}>
@@ -147,7 +147,7 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
 }
 
 /** Names the fields that the API has refused, with advice where the form's own checks give none. */
-function Refusal({ of: problem, section }: { of: Problem | undefined; section: SectionName }) {
+function Rejection({ of: problem, section }: { of: Problem | undefined; section: SectionName }) {
   if (!problem?.errors) return <Failure of={problem} />;
   const sentences = new Set(problem.errors.map(({ field }) => adviceFor(section, field)));
   return (

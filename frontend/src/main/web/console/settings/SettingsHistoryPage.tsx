@@ -1,5 +1,5 @@
 import { apiPath } from "../../common/apiPath";
-import { minuteOf } from "../typedTime";
+import { minuteOf } from "../timeInput";
 import { Board } from "../Board";
 import { Rows } from "../Rows";
 import { text } from "../text";

@@ -10,10 +10,10 @@ import { Choice, countryOptions, listOf } from "./controls";
 const words = text.settings.zones;
 
 /** The milliseconds without a change after which the API is asked. */
-const TYPING_PAUSE = 300;
+const DEBOUNCE_MILLIS = 300;
 
 /** `fields` are those of the form for which the API has answered. */
-type Preview = { fields: Fields; answer?: Api["ZonesPreview"]; problem?: Problem };
+type Preview = { fields: Fields; response?: Api["ZonesPreview"]; problem?: Problem };
 
 export const placesOf = (fields: Fields, zone: string) => ({
   countries: listOf(fields[`${zone}.countries`]),
@@ -26,8 +26,8 @@ export function useZonePreview(element: RefObject<HTMLElement | null>) {
   useEffect(() => {
     const form = element.current!.closest("form")!;
     let timer: ReturnType<typeof setTimeout>;
-    const ask = async () => {
-      const asked = timer;
+    const request = async () => {
+      const requestTimer = timer;
       const fields = Object.fromEntries(new FormData(form)) as Fields;
       const zones = listOf(fields["zones"]).map((zone) => placesOf(fields, zone));
       const { triedCountry: country = "", triedCode: postalCode } = fields;
@@ -35,20 +35,20 @@ export function useZonePreview(element: RefObject<HTMLElement | null>) {
       const outcome =
         zones.length > 0 &&
         (await call("POST", "/api/settings/delivery/previews", { body }).then(
-          (answer) => ({ answer }),
+          (response) => ({ response }),
           (error) => ({ problem: problemOf(error) }),
         ));
-      if (asked === timer) setPreview({ fields, ...outcome });
+      if (requestTimer === timer) setPreview({ fields, ...outcome });
     };
-    const askSoon = () => {
+    const requestDebounced = () => {
       clearTimeout(timer);
-      timer = setTimeout(ask, TYPING_PAUSE);
+      timer = setTimeout(request, DEBOUNCE_MILLIS);
     };
-    askSoon();
-    form.addEventListener("input", askSoon);
+    requestDebounced();
+    form.addEventListener("input", requestDebounced);
     return () => {
       clearTimeout(timer);
-      form.removeEventListener("input", askSoon);
+      form.removeEventListener("input", requestDebounced);
     };
   }, []);
   return preview;
@@ -59,8 +59,8 @@ function nameOf({ fields }: Preview, index: number) {
   return fields[`${id}.name`] || words.zone({ number: index + 1 });
 }
 
-export const previewOf = ({ answer, fields }: Preview, zone: string) =>
-  answer?.zones[listOf(fields["zones"]).indexOf(zone)];
+export const previewOf = ({ response, fields }: Preview, zone: string) =>
+  response?.zones[listOf(fields["zones"]).indexOf(zone)];
 
 /** Says in words which postal codes a zone has, and why it cannot be saved. */
 export function ZoneReading({ zone, preview }: { zone: string; preview: Preview }) {
@@ -94,7 +94,7 @@ export function ZoneReading({ zone, preview }: { zone: string; preview: Preview 
 
 /** Shows which zone an order to a postal code would get. */
 export function TryPostalCode({ all, preview }: { all: string[]; preview: Preview }) {
-  const place = preview.answer?.place;
+  const place = preview.response?.place;
   return (
     <>
       <div class="side-by-side">

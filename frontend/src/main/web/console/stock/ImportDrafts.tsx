@@ -79,12 +79,12 @@ export function ImportDrafts({ jobs, onChange }: Props) {
     try {
       for (const batch of batchesOf(selected)) {
         const body = { ids: batch, ...valuesOf(fields) };
-        const done = await retryWhenLimited(() =>
+        const response = await retryWhenLimited(() =>
           call("POST", "/api/products/imports/drafts/completion", { body }),
         );
-        sum.created += done.created;
-        sum.incomplete += done.incomplete;
-        sum.duplicates += done.duplicates;
+        sum.created += response.created;
+        sum.incomplete += response.incomplete;
+        sum.duplicates += response.duplicates;
       }
     } finally {
       await reload();
@@ -134,7 +134,7 @@ export function ImportDrafts({ jobs, onChange }: Props) {
                 title={words.complete({ count: selected.length })}
                 button={words.saveDrafts}
                 action={complete}
-                done={(sum) =>
+                successMessage={(sum) =>
                   [
                     sum.created > 0 && words.completed({ count: sum.created }),
                     sum.incomplete > 0 && words.stillIncomplete({ rows: sum.incomplete }),
@@ -149,7 +149,7 @@ export function ImportDrafts({ jobs, onChange }: Props) {
               <ConfirmButton
                 label={words.discard}
                 title={words.discardTitle({ count: selected.length })}
-                keep={text.keep}
+                cancelLabel={text.keep}
                 action={discard}
               />
               <button class="link" type="button" onClick={() => setIds(new Set())}>

@@ -28,11 +28,11 @@ type Props = {
 export function ImportJob({ job, isOwn, onChange }: Props) {
   const words = text.wineImport;
   const titleId = useId();
-  const [isAsked, setAsked] = useState(false);
+  const [isRequested, setRequested] = useState(false);
   const { isBusy, problem, run } = useAction();
   const { id, endedAt } = job;
   const isUndone = job.status === "UNDONE";
-  const showsRows = !!endedAt && !isUndone && (isOwn || isAsked);
+  const showsRows = !!endedAt && !isUndone && (isOwn || isRequested);
   const remarks = useLoaded(
     showsRows ? apiPath("/api/products/imports/jobs/{id}/remarks", { id }) : undefined,
   );
@@ -64,14 +64,14 @@ export function ImportJob({ job, isOwn, onChange }: Props) {
             <ConfirmButton
               label={isUndone ? words.undoRest : words.undo}
               title={words.undoTitle}
-              keep={text.keep}
+              cancelLabel={text.keep}
               action={() => request("reversal")}
             >
               <p>{words.undoDetail}</p>
             </ConfirmButton>
           )}
           {!showsRows && !isUndone && job.leftOut > 0 && (
-            <button class="button" type="button" onClick={() => setAsked(true)}>
+            <button class="button" type="button" onClick={() => setRequested(true)}>
               {words.showLeftOut}
             </button>
           )}
@@ -131,13 +131,13 @@ function Progress({ of: job }: { of: Job }) {
 
 function KeptWines({ of: { id, endedAt } }: { of: Job }) {
   const words = text.wineImport;
-  const kept = useLoaded(
+  const keptWines = useLoaded(
     atVersion(apiPath("/api/products/imports/jobs/{id}/kept-wines", { id }), endedAt),
   );
-  const { shown, more } = useFirstRows(kept.data ?? []);
+  const { shown, more } = useFirstRows(keptWines.data ?? []);
   return (
     <>
-      <Failure of={kept.problem} />
+      <Failure of={keptWines.problem} />
       <Table label={words.keptWines}>
         <thead>
           <tr>

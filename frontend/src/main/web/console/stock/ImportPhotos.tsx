@@ -8,7 +8,7 @@ import paths from "../paths.json";
 import { text } from "../text";
 import { useFirstRows } from "./useFirstRows";
 
-const PACE = 2_000;
+const POLL_MILLIS = 2_000;
 
 /** Shows how far the photos of an import have come, and which of them could not be downloaded. */
 export function ImportPhotos({ of: job }: { of: Api["ImportJob"] }) {
@@ -16,19 +16,19 @@ export function ImportPhotos({ of: job }: { of: Api["ImportJob"] }) {
   const path = apiPath("/api/products/imports/jobs/{id}/photos", { id: job.id });
   // A later import takes over the photos that have failed, which changes their number.
   const { data: photos, problem } = useLoaded(atVersion(path, `${job.photos}`), ({ waiting }) =>
-    waiting > 0 ? PACE : undefined,
+    waiting > 0 ? POLL_MILLIS : undefined,
   );
   const { shown, more } = useFirstRows(photos?.failures ?? []);
   if (!photos) return <Failure of={problem} />;
   const { waiting, stored, skipped, failed } = photos;
-  const done = stored + failed;
-  const total = done + waiting;
+  const processed = stored + failed;
+  const total = processed + waiting;
   return (
     <>
       {waiting > 0 && (
         <div class="stack job-progress">
-          <progress aria-label={words.progress} value={done} max={total} />
-          <p>{words.running({ done, total })}</p>
+          <progress aria-label={words.progress} value={processed} max={total} />
+          <p>{words.running({ done: processed, total })}</p>
         </div>
       )}
       <p role="status">

@@ -40,17 +40,17 @@ type Props = {
 /** Shows the preview of an import anew after each answer, and starts the import. */
 export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: Props) {
   const words = text.wineImport;
-  const [shown, setShown] = useState(first);
+  const [current, setCurrent] = useState(first);
   const newest = useRef(answers);
   const reading = useAction();
   const starting = useAction();
-  const { file, query, preview } = shown;
-  const isOutdated = shown.answers !== answers;
+  const { file, query, preview } = current;
+  const isOutdated = current.answers !== answers;
 
   // A large file takes seconds, so the answers that are given meanwhile are sent together.
   const refresh = async () => {
     const next = await previewOf(file, query, newest.current);
-    if (next.answers === newest.current) setShown(next);
+    if (next.answers === newest.current) setCurrent(next);
     else await refresh();
   };
   const answer = (all: Answers) => {

@@ -17,7 +17,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { messages } from "../../messages";
 import { Board } from "../Board";
 import { FileFailure } from "../FileFailure";
-import { goWith } from "../Outcome";
+import { goWithMessage } from "../Outcome";
 import paths from "../paths.json";
 import { Section } from "../Section";
 import { text } from "../text";
@@ -40,9 +40,9 @@ export function NewWinePage() {
 
 /** Shows the form beside a preview of the wine's card in the storefront. */
 function NewWine({ original }: { original: Wine | undefined }) {
-  const [typed, setTyped] = useState<Fields>({});
+  const [values, setValues] = useState<Fields>({});
   const form = useRef<HTMLFormElement>(null);
-  const read = () => setTyped(Object.fromEntries(new FormData(form.current!)) as Fields);
+  const read = () => setValues(Object.fromEntries(new FormData(form.current!)) as Fields);
   useEffect(read, []);
   const terms = useLoaded("/api/products/terms").data;
   const { isBusy, problem, run } = useAction();
@@ -56,7 +56,7 @@ function NewWine({ original }: { original: Wine | undefined }) {
     };
     void run(async () => {
       const wine = await postOnce("/api/products", body);
-      goWith(
+      goWithMessage(
         `${paths.stock}/${wine.id}`,
         (published ? text.wineAdded : text.wineAddedAsDraft)({ wine: titleOf(wine) }),
       );
@@ -72,7 +72,7 @@ function NewWine({ original }: { original: Wine | undefined }) {
             <input type="checkbox" name="published" defaultChecked={original?.forSale ?? true} />
             <span>{text.publishAtOnce}</span>
           </label>
-          {typed["published"] && <FoodNotice of={draftOf(typed, terms)} />}
+          {values["published"] && <FoodNotice of={draftOf(values, terms)} />}
           <FileFailure of={problem} />
           <div class="row">
             <button class="button primary" aria-disabled={isBusy}>
@@ -83,8 +83,8 @@ function NewWine({ original }: { original: Wine | undefined }) {
         </form>
       </Section>
       <Section title={text.asCustomersWillSee} span={5}>
-        <ul class={`wine-preview ${typed["initialStock"] ? "" : "uncounted"}`} inert>
-          <ProductCard wine={draftOf(typed, terms)} Heading="h3" />
+        <ul class={`wine-preview ${values["initialStock"] ? "" : "uncounted"}`} inert>
+          <ProductCard wine={draftOf(values, terms)} Heading="h3" />
         </ul>
       </Section>
     </Board>
@@ -95,8 +95,8 @@ function NewWine({ original }: { original: Wine | undefined }) {
  * Builds the wine as the API would return it, for the preview. Empty fields show their labels as
  * placeholders.
  */
-function draftOf(typed: Fields, terms: Api["Terms"] | undefined): Wine {
-  const entered = changesOf(typed) as Partial<Wine> & { initialStock?: number };
+function draftOf(values: Fields, terms: Api["Terms"] | undefined): Wine {
+  const entered = changesOf(values) as Partial<Wine> & { initialStock?: number };
   const { country = "", region = "", initialStock = 1 } = entered;
   const namesIn = (to: Language) => ({
     country: translated(country, terms?.countries, to) || messages.shelf.country,

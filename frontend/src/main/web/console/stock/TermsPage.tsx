@@ -8,7 +8,7 @@ import { localized, translations, type ByLanguage, type Language } from "../../c
 import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { forgetAnswers, useLoaded } from "../../common/useLoaded";
+import { clearCache, useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
 import { FileFailure } from "../FileFailure";
 import { languageName } from "../languageName";
@@ -39,17 +39,17 @@ const LISTS = {
 /** The names in wines that are not translated, the merchant's own terms, and the form for a term. */
 export function TermsPage() {
   const showsOwn = useQuery()[0].has("own");
-  const [form, setForm] = useState<{ key: number; draft: Draft; done?: string }>({
+  const [form, setForm] = useState<{ key: number; draft: Draft; successMessage?: string }>({
     key: 0,
     draft: {},
   });
   const [changes, setChanges] = useState(0);
   const edit = (draft: Draft) => setForm({ key: form.key + 1, draft });
   // A list keeps its old rows in place when it reloads, so it is created afresh after a change.
-  const changed = (done: string) => {
-    forgetAnswers();
+  const changed = (successMessage: string) => {
+    clearCache();
     setChanges(changes + 1);
-    setForm({ key: form.key + 1, draft: {}, done });
+    setForm({ key: form.key + 1, draft: {}, successMessage });
   };
 
   return (
@@ -60,7 +60,7 @@ export function TermsPage() {
         <MissingTerms key={changes} edit={edit} />
       )}
       <Section title={words.form} span={5}>
-        <div role="status">{form.done && <p class="notice success">{form.done}</p>}</div>
+        <div role="status">{form.successMessage && <p class="notice success">{form.successMessage}</p>}</div>
         <TermForm key={form.key} draft={form.draft} takesFocus={form.key > 0} changed={changed} />
       </Section>
     </Board>
@@ -68,7 +68,7 @@ export function TermsPage() {
 }
 
 type Edit = { edit: (draft: Draft) => void };
-type Changed = { changed: (done: string) => void };
+type Changed = { changed: (successMessage: string) => void };
 
 const MissingTerms = ({ edit }: Edit) => (
   <Rows
@@ -121,7 +121,7 @@ const OwnTerms = ({ edit, changed }: Edit & Changed) => (
             <ConfirmButton
               label={text.undo.delete}
               title={text.undo.title({ name: localized(term) })}
-              keep={text.keep}
+              cancelLabel={text.keep}
               action={async () => {
                 await call("DELETE", apiPath("/api/products/terms/own/{id}", { id: term.id }));
                 changed(text.undo.done({ name: localized(term) }));

@@ -36,10 +36,10 @@ export function WineChoice({
   const found = useLoaded(
     apiPath("/api/products", { q: words, status: ["DRAFT", "PUBLISHED"], size: 100 }),
   );
-  const own = useLoaded(chosen && apiPath("/api/products/{id}", { id: chosen })).data;
-  const current = picked ?? own;
+  const chosenWine = useLoaded(chosen && apiPath("/api/products/{id}", { id: chosen })).data;
+  const current = picked ?? chosenWine;
   const freeUnitsOf = useFreeUnits([current]);
-  if (chosen && !own) return null;
+  if (chosen && !chosenWine) return null;
 
   const units = current && freeUnitsOf(current);
   const matches = found.data?.content ?? [];

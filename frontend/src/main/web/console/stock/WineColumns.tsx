@@ -36,8 +36,8 @@ export function WineColumns({ of: { fields, columns, remembered }, onChoose }: C
   const names = fields.map(({ name }) => name);
   const fieldsOf = (column: number) => fields.filter((it) => it.column === column);
   // An empty column matters if it has a field, because it empties that field in a row with an id.
-  const shown = columns.filter((it) => it.examples.length > 0 || fieldsOf(it.number).length > 0);
-  const leftOut = shown.filter((it) => fieldsOf(it.number).length === 0);
+  const visibleColumns = columns.filter((it) => it.examples.length > 0 || fieldsOf(it.number).length > 0);
+  const leftOut = visibleColumns.filter((it) => fieldsOf(it.number).length === 0);
   const priceColumn = fields.find(({ name }) => name === "price")?.column;
   const hasSizePrices = fields.some(({ name, column }) => column && /^price\d/.test(name));
   const choose = (column: number, field: string) =>
@@ -53,7 +53,7 @@ export function WineColumns({ of: { fields, columns, remembered }, onChoose }: C
   return (
     <>
       <ul class="import-columns" aria-label={text.files.columns}>
-        {shown.map(({ number, title, examples }) => {
+        {visibleColumns.map(({ number, title, examples }) => {
           const field = fieldsOf(number)[0]?.name ?? "";
           return (
             <li key={number} class={field ? "" : "unanswered"}>
@@ -98,7 +98,7 @@ export function WineColumns({ of: { fields, columns, remembered }, onChoose }: C
           }}
         >
           <option value="">{text.files.choose}</option>
-          {shown.map((it) => (
+          {visibleColumns.map((it) => (
             <option value={it.number}>
               {nameOf(it)} ({it.examples.slice(0, 2).join(" · ")})
             </option>

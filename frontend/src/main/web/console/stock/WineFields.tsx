@@ -201,7 +201,7 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
             onInput={({ currentTarget: field }) => {
               const isAccepted =
                 hasCheckDigit(field.value) || (!isNew && field.value === wine?.barcode);
-              field.setCustomValidity(isAccepted ? "" : text.wrongCheckDigit);
+              field.setCustomValidity(isAccepted ? "" : text.invalidCheckDigit);
             }}
           />
           <Field name="lwin" label="LWIN" hint={text.lwinHint} defaultValue={wine?.lwin ?? ""} />
@@ -287,8 +287,8 @@ type ListedProps = Record<"name" | "label" | "hint", string> & {
  */
 function Listed({ value = "", terms = [], ...field }: ListedProps) {
   const list = useId();
-  const [typed, setTyped] = useState(value);
-  const before = typed.match(/^.*, ?/)?.[0] ?? "";
+  const [input, setInput] = useState(value);
+  const before = input.match(/^.*, ?/)?.[0] ?? "";
   return (
     <>
       <Field
@@ -296,8 +296,8 @@ function Listed({ value = "", terms = [], ...field }: ListedProps) {
         list={list}
         autocomplete="off"
         defaultValue={value}
-        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
-        onFocus={({ currentTarget }) => setTyped(currentTarget.value)}
+        onInput={({ currentTarget }) => setInput(currentTarget.value)}
+        onFocus={({ currentTarget }) => setInput(currentTarget.value)}
       />
       <datalist id={list}>
         {terms.map((term) => (

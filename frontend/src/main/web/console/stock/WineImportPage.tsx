@@ -16,7 +16,7 @@ import type { Answers } from "./ImportReadings";
 import { ImportReview, previewOf, type Previewed } from "./ImportReview";
 import { WineColumns } from "./WineColumns";
 
-const PACE = 1_000;
+const POLL_MILLIS = 1_000;
 
 /**
  * Imports a list of wines, and exports all wines as a file. An import shows what it would do, and
@@ -28,7 +28,7 @@ export function WineImportPage() {
   const [answers, setAnswers] = useState<Answers>({});
   const [startedId, setStartedId] = useState<string>();
   const jobs = useLoaded("/api/products/imports/jobs", (all) =>
-    all.every((it) => it.endedAt) ? undefined : PACE,
+    all.every((it) => it.endedAt) ? undefined : POLL_MILLIS,
   );
   const downloading = useAction();
 
@@ -39,7 +39,7 @@ export function WineImportPage() {
     );
     scrollTo(0, 0);
   };
-  const forget = () => {
+  const reset = () => {
     setPreviewed(undefined);
     setAnswers({});
   };
@@ -76,7 +76,7 @@ export function WineImportPage() {
             chooser={WineColumns}
             button={words.confirmColumns}
             action={showPreview}
-            onChange={forget}
+            onChange={reset}
             hasNextStep={!!previewed}
             staysOpen
           >
@@ -91,7 +91,7 @@ export function WineImportPage() {
           onAnswer={setAnswers}
           reloadJobs={jobs.reload}
           onStart={(id) => {
-            forget();
+            reset();
             setStartedId(id);
             scrollTo(0, 0);
           }}

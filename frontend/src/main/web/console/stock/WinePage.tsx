@@ -55,7 +55,7 @@ export function WinePage({ id }: { id: string }) {
         isMain={main === "edit"}
         isWide
         button={text.save}
-        done={text.saved}
+        successMessage={text.saved}
         action={async (fields) => {
           await call("PATCH", path, { body: changesOf(fields) });
           await wine.reload();
@@ -69,7 +69,7 @@ export function WinePage({ id }: { id: string }) {
         title={text.receive}
         isMain={main === "receive"}
         button={text.receiveNow}
-        done={text.received}
+        successMessage={text.received}
         isCumulative
         action={async ({ quantity, reference }: Fields<"quantity" | "reference">) => {
           const body = { quantity: Number(quantity), reference };
@@ -86,7 +86,7 @@ export function WinePage({ id }: { id: string }) {
         title={status === "PUBLISHED" ? text.listing.hideOrFeature : text.listing.changeStatus}
         isMain={main === "list"}
         button={text.save}
-        done={text.saved}
+        successMessage={text.saved}
         action={(fields: Fields<"status" | "featured">) =>
           change({ status: fields.status as Wine["status"], featured: !!fields.featured })
         }
@@ -123,7 +123,7 @@ export function WinePage({ id }: { id: string }) {
             <Action
               title={text.correct}
               button={text.correctNow}
-              done={text.saved}
+              successMessage={text.saved}
               isCumulative
               action={async ({ quantity, reason }: Fields<"quantity" | "reason">) => {
                 const body = { quantity: Number(quantity), reason };

@@ -75,7 +75,7 @@ export function WinePhoto({ wine, reload }: { wine: Wine; reload: () => Promise<
               class="push"
               label={text.removePhoto}
               title={text.removePhoto}
-              keep={text.keep}
+              cancelLabel={text.keep}
               action={async () => {
                 await call("DELETE", apiPath("/api/products/{id}/photo/{hash}", keyOf(photo)));
                 await reload();

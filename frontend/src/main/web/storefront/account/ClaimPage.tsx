@@ -5,14 +5,14 @@ import { Field, fieldsOf } from "../../common/Field";
 import { locale } from "../../common/language";
 import { Page } from "../../common/Page";
 import { useQuery } from "../../common/router";
-import { call, Refused, type Problem } from "../../common/session";
+import { call, RejectedError, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { messages } from "../../messages";
 import { accountTexts, marketingTexts as text, loginTexts } from "../../messages/later";
 import { MarketingConsent } from "./Marketing";
-import { OneThing } from "./LinkPages";
+import { SingleActionPage } from "./LinkPages";
 import { NewPassword } from "./NewPassword";
-import { TurnNotice, useTurn } from "./useTurn";
+import { RetryNotice, useAuthRetry } from "./useAuthRetry";
 
 const CLAIMS = "/api/auth/account-claims";
 
@@ -27,7 +27,7 @@ export function ClaimPage() {
   const customerId = query.get("customer") ?? undefined;
   if (token) return <Claim token={token} />;
   return (
-    <OneThing
+    <SingleActionPage
       {...text.claimLink}
       action={(_, { email }) => call("POST", CLAIMS, { body: email ? { email } : { customerId } })}
     >
@@ -40,14 +40,14 @@ export function ClaimPage() {
           required
         />
       )}
-    </OneThing>
+    </SingleActionPage>
   );
 }
 
 function Claim({ token }: { token: string }) {
   const [account, setAccount] = useState<Api["AccountToClaim"]>();
   const { isBusy, problem, run } = useAction();
-  const { onceInTurn, logIn } = useTurn();
+  const { withRateLimitRetry, logIn } = useAuthRetry();
   useEffect(() => {
     void run(async () =>
       setAccount(await call("POST", "/api/auth/account-claims/previews", { body: { token } })),
@@ -58,7 +58,7 @@ function Claim({ token }: { token: string }) {
     const { name = "", password = "", marketing } = fieldsOf(event);
     void run(async () => {
       const body = { token, name, password, locale, marketing: !!marketing };
-      await onceInTurn(() => call("PUT", CLAIMS, { body }));
+      await withRateLimitRetry(() => call("PUT", CLAIMS, { body }));
       await logIn({ email, password }, null);
     });
   };
@@ -88,7 +88,7 @@ function Claim({ token }: { token: string }) {
           <button class="button primary large" aria-disabled={isBusy}>
             {text.claimButton}
           </button>
-          <TurnNotice isBusy={isBusy} />
+          <RetryNotice isBusy={isBusy} />
         </form>
       )}
       <Failure of={problem} />
@@ -105,7 +105,7 @@ export async function signUpOrClaim(email: string, signUp: () => Promise<unknown
   try {
     await signUp();
   } catch (error) {
-    if (error instanceof Refused && error.problem.unclaimed) {
+    if (error instanceof RejectedError && error.problem.unclaimed) {
       await call("POST", CLAIMS, { body: { email } });
     }
     throw error;

@@ -43,15 +43,15 @@ export function CouponsPage() {
   const text = accountTexts.coupons;
   const listed = coupons.data.content;
   const unlisted = claimed.filter(({ code }) => !listed.some((it) => it.code === code));
-  const own = [...unlisted, ...listed].toSorted((a, b) => Number(a.used) - Number(b.used));
+  const ownCoupons = [...unlisted, ...listed].toSorted((a, b) => Number(a.used) - Number(b.used));
   const offered = campaigns.data.content.filter(
     ({ id, validFrom, validUntil, closedAt }) =>
       !closedAt &&
-      !own.some(({ campaignId }) => campaignId === id) &&
+      !ownCoupons.some(({ campaignId }) => campaignId === id) &&
       now() < Date.parse(validUntil) &&
       (!validFrom || Date.parse(validFrom) <= now() + SHOWN_AHEAD),
   );
-  const giveBack = async ({ code, campaignId }: Coupon) => {
+  const returnCoupon = async ({ code, campaignId }: Coupon) => {
     claims.delete(campaignId);
     await call("DELETE", apiPath("/api/coupons/{code}", { code }));
     setClaimed((before) => before.filter((it) => it.code !== code));
@@ -61,7 +61,7 @@ export function CouponsPage() {
     campaigns.data?.content.find((campaign) => campaign.id === id)?.name;
   return (
     <AccountPage tab="coupons">
-      {own.length + offered.length === 0 && <p>{text.none}</p>}
+      {ownCoupons.length + offered.length === 0 && <p>{text.none}</p>}
       <ul class="lines">
         {offered.map((campaign) => (
           <Offer
@@ -77,12 +77,12 @@ export function CouponsPage() {
             }
           />
         ))}
-        {own.map((coupon) => (
-          <Own
+        {ownCoupons.map((coupon) => (
+          <OwnCoupon
             key={coupon.code}
             coupon={coupon}
             name={nameOf(coupon.campaignId) ?? ""}
-            giveBack={() => giveBack(coupon)}
+            returnCoupon={() => returnCoupon(coupon)}
           />
         ))}
       </ul>
@@ -100,20 +100,20 @@ type OfferProps = {
 function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
   const path = apiPath("/api/coupon-campaigns/{campaignId}/claims", { campaignId: campaign.id });
   const isEarly = useSecondsLeft(campaign.validFrom) > 0;
-  const [isBack, setBack] = useState(mayHaveEntry(campaign.id));
+  const [isReturning, setReturning] = useState(mayHaveEntry(campaign.id));
   const claim = useLoaded(
-    isBack
+    isReturning
       ? apiPath("/api/coupon-campaigns/{campaignId}/claims/me", { campaignId: campaign.id })
       : undefined,
   );
   /** The claim is null once the customer has left the waitlist. */
-  const [answer, setClaim] = useState<Claim | null>();
-  const current = answer === undefined ? claim.data : answer;
+  const [response, setClaim] = useState<Claim | null>();
+  const current = response === undefined ? claim.data : response;
   const { isBusy, problem, run } = useAction();
   useChanges((change) => {
     if (!change) {
       setClaim(undefined);
-      setBack(mayHaveEntry(campaign.id));
+      setReturning(mayHaveEntry(campaign.id));
       void claim.reload();
     }
     if (change?.id !== campaign.id) return;
@@ -126,9 +126,9 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
       rememberEntry(campaign.id);
       const sent = enterOnce(path, {});
       onClaim(sent);
-      const answer = await sent;
-      setClaim(answer);
-      if (answer.outcome === "ASSIGNED") onCoupon(answer.couponCode);
+      const response = await sent;
+      setClaim(response);
+      if (response.outcome === "ASSIGNED") onCoupon(response.couponCode);
       if (!isConnected()) await reload();
     });
   return (
@@ -167,9 +167,9 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
   );
 }
 
-type OwnProps = { coupon: Coupon; name: string; giveBack: () => Promise<void> };
+type OwnCouponProps = { coupon: Coupon; name: string; returnCoupon: () => Promise<void> };
 
-function Own({ coupon, name, giveBack }: OwnProps) {
+function OwnCoupon({ coupon, name, returnCoupon }: OwnCouponProps) {
   const text = accountTexts.coupons;
   const isOver = Date.parse(coupon.validUntil) <= now();
   return (
@@ -198,12 +198,12 @@ function Own({ coupon, name, giveBack }: OwnProps) {
           )}
           {!coupon.used && !isOver && (
             <ConfirmButton
-              label={text.giveBack}
-              title={text.giveBackTitle}
-              keep={text.keep}
-              action={giveBack}
+              label={text.returnCoupon}
+              title={text.returnCouponTitle}
+              cancelLabel={text.keep}
+              action={returnCoupon}
             >
-              <p>{text.giveBackDetail}</p>
+              <p>{text.returnCouponDetail}</p>
             </ConfirmButton>
           )}
         </div>

@@ -6,18 +6,18 @@ import { useAction } from "../../common/useAction";
 import { SignUpFailure } from "./ClaimPage";
 import { ProviderButtons, useProviders } from "./Providers";
 import { signUp, SignUpFields } from "./SignUp";
-import { TurnNotice, useTurn } from "./useTurn";
+import { RetryNotice, useAuthRetry } from "./useAuthRetry";
 
 export function JoinPage() {
   const [query] = useQuery();
   const then = query.get("then");
   const { isBusy, problem, run } = useAction();
-  const turn = useTurn();
+  const authRetry = useAuthRetry();
   const providers = useProviders();
   const text = accountTexts.join;
   const join = (event: SubmitEvent) => {
     const fields = fieldsOf(event);
-    void run(async () => turn.logIn(await signUp(fields, turn), then));
+    void run(async () => authRetry.logIn(await signUp(fields, authRetry), then));
   };
   if (!providers) return <main id="main" class="page" aria-busy="true" />;
 
@@ -31,7 +31,7 @@ export function JoinPage() {
         <button class="button primary large" aria-disabled={isBusy}>
           {text.title}
         </button>
-        <TurnNotice isBusy={isBusy} />
+        <RetryNotice isBusy={isBusy} />
       </form>
       <div class="stack aside">
         <h2>{text.haveAccount}</h2>

@@ -25,7 +25,7 @@ import { NewPassword } from "./NewPassword";
 const LOGIN = { href: "/login", label: loginTexts.title };
 
 export const ConfirmPage = () => (
-  <OneThing
+  <SingleActionPage
     {...accountTexts.links.confirm}
     next={isLoggedIn() ? { href: "/", label: orderTexts.orders.showWines } : LOGIN}
     action={async (token) => {
@@ -36,14 +36,14 @@ export const ConfirmPage = () => (
 );
 
 export const ResetPage = () => (
-  <OneThing
+  <SingleActionPage
     {...accountTexts.links.reset}
     action={(token, { password = "" }) =>
       call("PUT", "/api/auth/password-resets", { body: { token, password } })
     }
   >
     <NewPassword />
-  </OneThing>
+  </SingleActionPage>
 );
 
 /**
@@ -53,11 +53,11 @@ export const ResetPage = () => (
 export function StaffInvitationPage() {
   const [hasEnded, setEnded] = useState(false);
   return (
-    <OneThing
+    <SingleActionPage
       {...accountTexts.links.staffInvitation}
       next={{ href: "/console", label: accountTexts.account.console }}
       {...(hasEnded && {
-        done: providerTexts.nowStaff,
+        successMessage: providerTexts.nowStaff,
         next: { href: "/forgot", label: providerTexts.setPassword },
       })}
       action={async (token) => {
@@ -70,16 +70,16 @@ export function StaffInvitationPage() {
 }
 
 export const ForgotPage = () => (
-  <OneThing
+  <SingleActionPage
     {...accountTexts.links.forgot}
     action={(_, { email = "" }) => call("POST", "/api/auth/password-resets", { body: { email } })}
   >
     <Field name="email" type="email" label={loginTexts.email} autocomplete="username" required />
-  </OneThing>
+  </SingleActionPage>
 );
 
 export const UnsubscribePage = () => (
-  <OneThing
+  <SingleActionPage
     {...marketingTexts.unsubscribe}
     next={{ href: "/", label: marketingTexts.toShop }}
     action={(token) => call("POST", apiPath("/api/marketing/unsubscribe", { token }))}
@@ -90,7 +90,7 @@ type Props = {
   title: string;
   detail: string;
   button: string;
-  done: string;
+  successMessage: string;
   /** Where to go afterwards. */
   next?: typeof LOGIN;
   /** The page on which to request another link if this one is invalid. */
@@ -99,11 +99,11 @@ type Props = {
   children?: ComponentChildren;
 };
 
-export function OneThing({
+export function SingleActionPage({
   title,
   detail,
   button,
-  done,
+  successMessage,
   next = LOGIN,
   newLink,
   action,
@@ -122,7 +122,7 @@ export function OneThing({
   return (
     <Page title={title} class="message">
       <h1>{title}</h1>
-      <p role="status">{isDone ? done : detail}</p>
+      <p role="status">{isDone ? successMessage : detail}</p>
       {!isDone && (
         <form class="stack" onSubmit={submit}>
           {children}

@@ -8,7 +8,7 @@ import { loginTexts as text } from "../../messages/later";
 import { LoginLinkButton } from "./LoginLink";
 import { PasskeyButton } from "./Passkeys";
 import { ProviderButtons, type Provider } from "./Providers";
-import { TurnNotice, useTurn } from "./useTurn";
+import { RetryNotice, useAuthRetry } from "./useAuthRetry";
 
 type Props = {
   providers: Provider[];
@@ -22,11 +22,11 @@ type Props = {
 /** Logs a user in with a passkey, a login provider or a password. */
 export function LoginForm({ providers, then, knownEmail, children }: Props) {
   const { isBusy, problem, run } = useAction();
-  const { logIn } = useTurn();
-  const isWrong = problem?.code === "BAD_CREDENTIALS";
-  const [needsCode, askForCode] = useState(false);
+  const { logIn } = useAuthRetry();
+  const isInvalid = problem?.code === "BAD_CREDENTIALS";
+  const [needsCode, promptForCode] = useState(false);
   useEffect(() => {
-    if (problem?.code === "CODE_REQUIRED") askForCode(true);
+    if (problem?.code === "CODE_REQUIRED") promptForCode(true);
   }, [problem]);
   return (
     <form
@@ -46,7 +46,7 @@ export function LoginForm({ providers, then, knownEmail, children }: Props) {
         label={text.email}
         autocomplete="username webauthn"
         defaultValue={knownEmail}
-        isWrong={isWrong}
+        isInvalid={isInvalid}
         required
       />
       <Field
@@ -54,14 +54,14 @@ export function LoginForm({ providers, then, knownEmail, children }: Props) {
         type="password"
         label={text.password}
         autocomplete="current-password"
-        isWrong={isWrong}
+        isInvalid={isInvalid}
         required
       />
       {needsCode && <Code />}
       <button class="button primary large" aria-disabled={isBusy}>
         {text.title}
       </button>
-      <TurnNotice isBusy={isBusy} />
+      <RetryNotice isBusy={isBusy} />
       <a href="/forgot">{text.forgot}</a>
       <p class="soft">{text.link.offer}</p>
       <LoginLinkButton then={then} />

@@ -5,8 +5,8 @@ import { enter } from "../../common/user";
 import { call, get } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { loginTexts } from "../../messages/later";
-import { OneThing } from "./LinkPages";
-import { useTurn } from "./useTurn";
+import { SingleActionPage } from "./LinkPages";
+import { useAuthRetry } from "./useAuthRetry";
 
 const text = loginTexts.link;
 
@@ -16,14 +16,14 @@ const RETURN_KEY = "after-login-link";
 /** Requests a login link for the address in the surrounding form's `email` field. */
 export function LoginLinkButton({ then }: { then: string | null }) {
   const { isBusy, problem, run } = useAction();
-  const { onceInTurn } = useTurn();
+  const { withRateLimitRetry } = useAuthRetry();
   const [sentTo, setSentTo] = useState<string>();
   const send = (form: HTMLFormElement) => {
     const field = form.elements.namedItem("email") as HTMLInputElement;
     if (!field.reportValidity()) return;
     const email = field.value;
     void run(async () => {
-      await onceInTurn(() => call("POST", "/api/auth/login-links", { body: { email } }));
+      await withRateLimitRetry(() => call("POST", "/api/auth/login-links", { body: { email } }));
       localStorage.setItem(RETURN_KEY, then ?? "");
       setSentTo(email);
     });
@@ -50,15 +50,15 @@ export function LoginLinkButton({ then }: { then: string | null }) {
 
 /** Logs in, and opens the page on which the link was requested, or else the latest order. */
 export function LoginLinkPage() {
-  const { inTurn, onceInTurn } = useTurn();
+  const { withRetry, withRateLimitRetry } = useAuthRetry();
   const logIn = async (token: string) => {
-    await onceInTurn(() => call("POST", "/api/session/login-link", { body: { token } }));
-    const then = localStorage.getItem(RETURN_KEY) || (await inTurn(latestOrderPath));
+    await withRateLimitRetry(() => call("POST", "/api/session/login-link", { body: { token } }));
+    const then = localStorage.getItem(RETURN_KEY) || (await withRetry(latestOrderPath));
     localStorage.removeItem(RETURN_KEY);
-    await inTurn(() => enter(then));
+    await withRetry(() => enter(then));
   };
   return (
-    <OneThing
+    <SingleActionPage
       {...text.page}
       action={logIn}
       next={{ href: "/orders", label: text.page.button }}

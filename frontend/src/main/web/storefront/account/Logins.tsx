@@ -40,7 +40,7 @@ export function Logins({ hasPassword }: { hasPassword: boolean }) {
       title={text.title}
       state={text.count({ others: others.length })}
       button={text.end}
-      done={text.ended}
+      successMessage={text.ended}
       isCumulative
       action={end}
     >

@@ -32,7 +32,7 @@ export function Marketing({ of: user, reload }: { of: User; reload: () => Promis
       title={text.title}
       state={since ? text.subscribed : text.notSubscribed}
       button={text.save}
-      done={text.saved}
+      successMessage={text.saved}
       action={async ({ marketing }) => {
         await call("PUT", "/api/users/me/marketing", { body: { agreed: !!marketing } });
         await reload();

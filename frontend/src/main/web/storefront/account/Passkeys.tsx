@@ -10,12 +10,12 @@ import { date } from "../../common/format";
 import { enter, user, type User } from "../../common/user";
 import { Code } from "../../common/TwoFactor";
 import { useQuery } from "../../common/router";
-import { call, isRefusal } from "../../common/session";
+import { call, isRejection } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import { addPasskey, askForPasskey, canUsePasskeys } from "../../common/webAuthn";
+import { addPasskey, requestPasskey, canUsePasskeys } from "../../common/webAuthn";
 import { deviceOf } from "./userAgent";
-import { useTurn } from "./useTurn";
+import { useAuthRetry } from "./useAuthRetry";
 
 /** The storage key that says whether this browser has `used` a passkey, or has `declined` the offer. */
 const HISTORY = "passkey";
@@ -26,28 +26,28 @@ const RENEW_AFTER_MILLIS = 5 * 60_000;
 /** Signs in with a passkey, by a button or by the browser's suggestion in the form. */
 export function PasskeyButton({ then }: { then: string | null }) {
   const { isBusy, problem, run } = useAction();
-  const { inTurn, onceInTurn } = useTurn();
+  const { withRetry, withRateLimitRetry } = useAuthRetry();
   const logIn = async (body: Api["PasskeyAssertion"]) => {
-    await onceInTurn(() => call("POST", "/api/session/passkey", { body })).catch(
+    await withRateLimitRetry(() => call("POST", "/api/session/passkey", { body })).catch(
       (error: unknown) => {
-        if (isRefusal(error, "PASSKEY_UNKNOWN")) localStorage.removeItem(HISTORY);
+        if (isRejection(error, "PASSKEY_UNKNOWN")) localStorage.removeItem(HISTORY);
         throw error;
       },
     );
     localStorage.setItem(HISTORY, "used");
-    await inTurn(() => enter(then));
+    await withRetry(() => enter(then));
   };
   const suggestAgain = (error: unknown): never => {
     suggestion.start();
     throw error;
   };
-  const suggestion = useSuggestion((answer) => void run(() => logIn(answer)));
+  const suggestion = useSuggestion((assertion) => void run(() => logIn(assertion)));
   if (!canUsePasskeys()) return null;
 
-  const ask = async () => {
+  const prompt = async () => {
     // A browser runs only one request for a passkey at a time.
     suggestion.stop();
-    await inTurn(askForPasskey).then(logIn).catch(suggestAgain);
+    await withRetry(requestPasskey).then(logIn).catch(suggestAgain);
   };
   return (
     <>
@@ -55,7 +55,7 @@ export function PasskeyButton({ then }: { then: string | null }) {
         class="button large"
         type="button"
         aria-disabled={isBusy}
-        onClick={() => void run(ask)}
+        onClick={() => void run(prompt)}
       >
         {text.use}
       </button>
@@ -69,7 +69,7 @@ export function PasskeyButton({ then }: { then: string | null }) {
  * that stop and restart it. The challenge costs a request, so only a browser that has used a passkey
  * asks.
  */
-function useSuggestion(onChosen: (answer: Api["PasskeyAssertion"]) => void) {
+function useSuggestion(onChosen: (assertion: Api["PasskeyAssertion"]) => void) {
   const request = useRef<AbortController>(undefined);
   const isOpen = useRef(true);
   const timer = useRef<number>(undefined);
@@ -83,7 +83,7 @@ function useSuggestion(onChosen: (answer: Api["PasskeyAssertion"]) => void) {
     timer.current = window.setTimeout(suggest, RENEW_AFTER_MILLIS);
     if (!(await PublicKeyCredential.isConditionalMediationAvailable?.())) return;
     // The user has not asked for this, so a failure is not shown. The button still works.
-    await askForPasskey({ mediation: "conditional", signal }).then(onChosen, () => {});
+    await requestPasskey({ mediation: "conditional", signal }).then(onChosen, () => {});
   };
   const start = () => {
     if (isOpen.current && canUsePasskeys() && localStorage.getItem(HISTORY) === "used")
@@ -122,12 +122,12 @@ export function PasskeyOffer() {
 export function Passkeys({ of: owner }: { of: User }) {
   const [query] = useQuery();
   const { data: passkeys, reload } = useLoaded("/api/users/me/passkeys");
-  const [needsCode, askForCode] = useState(false);
+  const [needsCode, promptForCode] = useState(false);
   if (!passkeys) return null;
 
   const add = async ({ device, ...proof }: Fields<"device" | "password" | "code">) => {
     await addPasskey(owner, device, proof, passkeys).catch((error: unknown) => {
-      if (isRefusal(error, "CODE_REQUIRED")) askForCode(true);
+      if (isRejection(error, "CODE_REQUIRED")) promptForCode(true);
       throw error;
     });
     localStorage.setItem(HISTORY, "used");
@@ -157,7 +157,7 @@ export function Passkeys({ of: owner }: { of: User }) {
           title={text.add}
           state={text.purpose}
           button={text.create}
-          done={text.added}
+          successMessage={text.added}
           isOpen={query.has("passkey")}
           isCumulative
           action={add}

@@ -6,7 +6,7 @@ import { shop } from "../../common/shop";
 import { messages } from "../../messages";
 import { accountTexts, loginTexts, orderTexts, providerTexts } from "../../messages/later";
 import type { Order, Api } from "../../common/api";
-import { language, ownNames, speak, type Language } from "../../common/language";
+import { language, nativeNames, setLanguage, type Language } from "../../common/language";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Change } from "../../common/Change";
@@ -48,7 +48,7 @@ export function ProfilePage() {
       <Group title={text.groups.details}>
         <Change
           title={text.you}
-          state={`${user.name} · ${ownNames[user.localeIsDefault ? language : (user.locale as Language)]}`}
+          state={`${user.name} · ${nativeNames[user.localeIsDefault ? language : (user.locale as Language)]}`}
           button={text.save}
           action={async ({ name, locale }) => {
             remember(
@@ -56,7 +56,7 @@ export function ProfilePage() {
                 body: { name, locale: locale as Api["Profile"]["locale"] },
               }),
             );
-            speak(locale!);
+            setLanguage(locale!);
             location.reload();
           }}
         >
@@ -79,7 +79,7 @@ export function ProfilePage() {
             title={text.email}
             state={user.email}
             button={text.changeEmail}
-            done={text.emailSent}
+            successMessage={text.emailSent}
             action={(body: Fields<"email" | "password">) =>
               call("POST", "/api/users/me/email", { body })
             }
@@ -127,7 +127,7 @@ export function ProfilePage() {
           title={text.data}
           state={text.dataPurpose}
           button={text.saveData}
-          done={text.dataSaved}
+          successMessage={text.dataSaved}
           action={async () => {
             const data = JSON.stringify(await userData(), undefined, 2);
             saveFile(`${shop.shopName}.json`, "application/json", data);
@@ -176,7 +176,7 @@ const SetPassword = ({ email, ...summary }: { title: string; state: string; emai
   <Change
     {...summary}
     button={accountTexts.links.forgot.button}
-    done={messages.resendLink.done}
+    successMessage={messages.resendLink.done}
     action={() => call("POST", "/api/auth/password-resets", { body: { email } })}
   >
     <p>{providerTexts.noPassword}</p>

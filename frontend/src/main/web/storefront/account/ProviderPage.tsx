@@ -14,11 +14,11 @@ import { useAction } from "../../common/useAction";
 import { MarketingConsent } from "./Marketing";
 import { SignUpFailure, signUpOrClaim } from "./ClaimPage";
 import { THEN } from "./Providers";
-import { TurnNotice, useTurn } from "./useTurn";
+import { RetryNotice, useAuthRetry } from "./useAuthRetry";
 
 type Login = Api["ProviderLogin"];
 
-const goOn = () => enter(localStorage.getItem(THEN));
+const finishLogin = () => enter(localStorage.getItem(THEN));
 
 const Back = () => (
   <a href={`/login?${new URLSearchParams({ then: localStorage.getItem(THEN) ?? "/" })}`}>
@@ -38,9 +38,9 @@ export function ProviderPage({ provider }: { provider: string }) {
     if (!code || !state) return;
     void run(async () => {
       const path = apiPath("/api/session/providers/{id}/code", { id: provider });
-      const answer = await call("POST", path, { body: { code, state } });
-      if (answer.outcome === "LOGGED_IN") await goOn();
-      else setLogin(answer);
+      const response = await call("POST", path, { body: { code, state } });
+      if (response.outcome === "LOGGED_IN") await finishLogin();
+      else setLogin(response);
     });
   }, []);
 
@@ -63,16 +63,16 @@ function FirstTime({ login }: { login: Login }) {
   const isKnown = login.outcome === "ADDRESS_KNOWN";
   const [isLinking, setLinking] = useState(isKnown);
   const { isBusy, problem, run } = useAction();
-  const { onceInTurn } = useTurn();
+  const { withRateLimitRetry } = useAuthRetry();
   const submit = (event: SubmitEvent) => {
     const { name = "", email = "", password = "", marketing } = fieldsOf(event);
     const body = { name, email, locale, marketing: !!marketing };
     const link = () => call("POST", "/api/session/link", { body: { email, password } });
     const signUp = () => call("POST", "/api/session/sign-up", { body });
     void run(async () => {
-      if (isLinking) await onceInTurn(link);
+      if (isLinking) await withRateLimitRetry(link);
       else await signUpOrClaim(email, signUp);
-      await goOn();
+      await finishLogin();
     });
   };
   const title = isLinking ? text.linkTitle : accountTexts.join.title;
@@ -123,7 +123,7 @@ function FirstTime({ login }: { login: Login }) {
         <button class="button primary large" aria-disabled={isBusy}>
           {isLinking ? text.linkButton : title}
         </button>
-        <TurnNotice isBusy={isBusy} />
+        <RetryNotice isBusy={isBusy} />
         <button class="button" type="button" onClick={() => setLinking(!isLinking)}>
           {isLinking ? loginTexts.join : text.haveAccount}
         </button>

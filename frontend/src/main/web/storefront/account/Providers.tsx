@@ -35,8 +35,8 @@ const nameOf = (provider: Provider) => translationOf(provider, "name") ?? provid
  * empty, so that the password form still works.
  */
 export function useProviders(): Provider[] | undefined {
-  const { data, problem, isAway } = useLoaded("/api/login-providers");
-  return data ?? (problem || isAway ? [] : undefined);
+  const { data, problem, isUnavailable } = useLoaded("/api/login-providers");
+  return data ?? (problem || isUnavailable ? [] : undefined);
 }
 
 /** The buttons that lead to the providers' pages. */

@@ -9,7 +9,7 @@ import { MarketingConsent } from "./Marketing";
 import { signUpOrClaim } from "./ClaimPage";
 import { NewPassword } from "./NewPassword";
 import { withProofOfWork } from "./proofOfWork";
-import type { useTurn } from "./useTurn";
+import type { useAuthRetry } from "./useAuthRetry";
 
 const text = accountTexts.join;
 
@@ -22,21 +22,21 @@ function send(body: Api["SignUp"]) {
 }
 
 /** Creates an account from the values of [SignUpFields], and returns what logs it in. */
-export async function signUp(fields: Fields, { inTurn }: ReturnType<typeof useTurn>) {
+export async function signUp(fields: Fields, { withRetry }: ReturnType<typeof useAuthRetry>) {
   const { name = "", email = "", password = "", marketing } = fields;
   const body = { name, email, password, locale, marketing: !!marketing };
   await signUpOrClaim(email, () =>
-    withProofOfWork((proof) => inTurn(() => send({ ...body, ...(proof && { proof }) }))),
+    withProofOfWork((proof) => withRetry(() => send({ ...body, ...(proof && { proof }) }))),
   );
   return { email, password };
 }
 
 /** Creates an account without a password from the values of [SignUpFields], and logs it in. */
-export function signUpAsGuest(fields: Fields, { onceInTurn }: ReturnType<typeof useTurn>) {
+export function signUpAsGuest(fields: Fields, { withRateLimitRetry }: ReturnType<typeof useAuthRetry>) {
   const { name = "", email = "", marketing } = fields;
   const body = { name, email, locale, marketing: !!marketing };
   return withProofOfWork((proof) =>
-    onceInTurn(() =>
+    withRateLimitRetry(() =>
       call("POST", "/api/session/guest", { body: { ...body, ...(proof && { proof }) } }),
     ),
   );
@@ -64,7 +64,7 @@ export const SignUpFields = ({ problem, typed, allowsGuest }: Props) => (
       label={loginTexts.email}
       autocomplete="username"
       defaultValue={typed?.email}
-      isWrong={problem?.code === "EMAIL_TAKEN" && !problem.unclaimed}
+      isInvalid={problem?.code === "EMAIL_TAKEN" && !problem.unclaimed}
       required
     />
     <NewPassword

@@ -1,4 +1,4 @@
-import { Refused, type Problem } from "../../common/session";
+import { RejectedError, type Problem } from "../../common/session";
 import { sha256 } from "../../common/sha256";
 
 /** The browser computes this many hashes at a time, and draws the page in between. */
@@ -9,7 +9,7 @@ export async function withProofOfWork(send: (proof?: string) => Promise<unknown>
   try {
     await send();
   } catch (error) {
-    if (!(error instanceof Refused) || !error.problem.challenge) throw error;
+    if (!(error instanceof RejectedError) || !error.problem.challenge) throw error;
     await send(await solve(error.problem.challenge));
   }
 }

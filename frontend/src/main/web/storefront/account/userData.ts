@@ -58,9 +58,9 @@ async function places(
 async function all<P extends ListPath>(path: P) {
   const rows: RowOf<P>[] = [];
   for (let page = 0, pages = 1; page < pages; page++) {
-    const answer = (await load(atPage(path, page))) as PageOf<RowOf<P>>;
-    rows.push(...answer.content);
-    pages = answer.page.totalPages;
+    const response = (await load(atPage(path, page))) as PageOf<RowOf<P>>;
+    rows.push(...response.content);
+    pages = response.page.totalPages;
   }
   return rows;
 }

@@ -107,7 +107,7 @@ function headline(
 function Take({ allocation, reload, pack }: Props & { pack: number }) {
   const { saleId, productId, quantity, taken, price, declined } = allocation;
   const left = quantity - taken;
-  const [wanted, setWanted] = useState(left);
+  const [wanted, setRequested] = useState(left);
   const { take, decline, isBusy, problem } = useShare(saleId, reload);
   const id = useId();
   const text = releaseTexts.allocation;
@@ -127,7 +127,7 @@ function Take({ allocation, reload, pack }: Props & { pack: number }) {
             value={wanted}
             least={minimum}
             available={left}
-            onChange={(next) => setWanted(Math.min(next, left))}
+            onChange={(next) => setRequested(Math.min(next, left))}
           />
         )}
         <button

@@ -36,16 +36,16 @@ export function BasketPage() {
 
 function OpenBasket({ lines }: { lines: BasketLine[] }) {
   const isClosed = holidays.use()?.closed;
-  const [refusals, setRefusals] = useState(0);
+  const [rejections, setRejections] = useState(0);
   // The new key after a refusal makes each line load its stock again.
-  const list = <BasketLines key={refusals} lines={lines} />;
+  const list = <BasketLines key={rejections} lines={lines} />;
   return isClosed ? (
     <>
       {list}
       <ClosedNotice />
     </>
   ) : (
-    <Checkout basket={lines} onRefused={() => setRefusals((count) => count + 1)}>
+    <Checkout basket={lines} onRejected={() => setRejections((count) => count + 1)}>
       {list}
     </Checkout>
   );

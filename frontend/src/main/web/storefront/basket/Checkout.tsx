@@ -8,7 +8,7 @@ import { user } from "../../common/user";
 import { bottlesOf, numberOf } from "../../common/orderFacts";
 import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
-import { TurnNotice } from "../account/useTurn";
+import { RetryNotice } from "../account/useAuthRetry";
 import { BuyerRights } from "../BuyerRights";
 import { discountOf } from "../coupons";
 import { useBoxChoice } from "../order/Box";
@@ -30,7 +30,7 @@ const text = orderTexts.checkout;
 type Props = {
   basket: BasketLine[];
   /** Is called when the saga has refused an order, because the stock has probably changed. */
-  onRefused: () => void;
+  onRejected: () => void;
   /** The list of the wines. */
   children: ComponentChildren;
 };
@@ -39,14 +39,14 @@ type Props = {
  * Asks for everything that an order and its payment need. Its one button creates the account of a
  * new customer, places the order and starts the payment.
  */
-export function Checkout({ basket, onRefused, children }: Props) {
+export function Checkout({ basket, onRejected, children }: Props) {
   const lines = basket.filter(isInStock);
   const subtotal = lines.reduce((sum, { wine, quantity }) => sum + wine.price * quantity, 0);
   const bottles = bottlesOf({ lines: lines.map(({ wine, quantity }) => ({ ...wine, quantity })) });
   const { isBusy, problem, run } = useAction();
-  const [refused, setRefused] = useState<Order>();
+  const [rejected, setRejected] = useState<Order>();
   const start = useCheckoutStart();
-  const known = user.use();
+  const currentUser = user.use();
 
   const buyer = useBuyer(problem);
   const form = useRef<HTMLFormElement>(null);
@@ -71,16 +71,16 @@ export function Checkout({ basket, onRefused, children }: Props) {
   const discount = coupon ? discountOf(coupon, subtotal) : 0;
   const total = subtotal - discount + deliveryCost;
   // An order that costs nothing is paid at once, and only an unpaid one can be added to a box.
-  const box = useBoxChoice(isDelivery && !!known && total > 0);
+  const box = useBoxChoice(isDelivery && !!currentUser && total > 0);
 
   const send = (purchase: Purchase) =>
     run(async () => {
-      setRefused(undefined);
+      setRejected(undefined);
       await buyer.ensureAccount();
       const ended = await buy(purchase);
       if (!ended) return;
-      setRefused(ended);
-      onRefused();
+      setRejected(ended);
+      onRejected();
       if (ended.reason !== "PROMO_CODE_REJECTED") return;
       coupons.choose("");
       await coupons.reload();
@@ -128,7 +128,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
               {box.fields}
               {billing.fields}
               {total > 0 && method.field}
-              {total > 0 && isOffline && !known?.emailConfirmed && (
+              {total > 0 && isOffline && !currentUser?.emailConfirmed && (
                 <p class="notice">{text.confirmAfterwards}</p>
               )}
             </div>
@@ -137,7 +137,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
           <progress aria-label={text.details} />
         )}
       </div>
-      {isSoldOut && refused && <Refusal of={refused} />}
+      {isSoldOut && rejected && <Rejection of={rejected} />}
       {start.isLoaded && !isSoldOut && (
         <section class="stack summary" aria-label={orderTexts.basket.order}>
           <div class="stack" inert={isBusy}>
@@ -154,8 +154,8 @@ export function Checkout({ basket, onRefused, children }: Props) {
               </p>
             )}
             {age.field}
-            {!shop.ageToConfirm && !known?.adult && <p class="soft">{text.ageCheck}</p>}
-            {refused && <Refusal of={refused} />}
+            {!shop.ageToConfirm && !currentUser?.adult && <p class="soft">{text.ageCheck}</p>}
+            {rejected && <Rejection of={rejected} />}
             {!buyer.showsProblem && <Failure of={problem} />}
             <button
               class="button primary large"
@@ -165,7 +165,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
             >
               {text.orderAndPay({ amount: money(total) })}
             </button>
-            <TurnNotice isBusy={isBusy && !known} />
+            <RetryNotice isBusy={isBusy && !currentUser} />
             <BuyerRights isCheckout />
           </div>
         </section>
@@ -174,7 +174,7 @@ export function Checkout({ basket, onRefused, children }: Props) {
   );
 }
 
-function Refusal({ of: { reason = "OPERATOR" } }: { of: Order }) {
+function Rejection({ of: { reason = "OPERATOR" } }: { of: Order }) {
   const { title, detail } = orderTexts.ended.reasons[reason];
   return (
     <div class="notice danger" role="alert">

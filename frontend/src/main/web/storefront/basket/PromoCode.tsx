@@ -3,7 +3,7 @@ import { orderTexts } from "../../messages/later";
 import { now } from "../../common/clock";
 import { Field, fieldsOf } from "../../common/Field";
 import { deadline, money } from "../../common/format";
-import { call, isLoggedIn, Refused, type Problem } from "../../common/session";
+import { call, isLoggedIn, RejectedError, type Problem } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useDraft } from "../checkoutDraft";
 import type { Promo } from "../coupons";
@@ -28,7 +28,7 @@ export function PromoCode({
   reloads,
 }: PromoChoice) {
   const [accepted, setAccepted] = useDraft("discountCode");
-  const [typed, setTyped] = useState(accepted ?? "");
+  const [input, setInput] = useState(accepted ?? "");
   const { isBusy, problem, run } = useAction();
   const findOwn = (code: string) => own?.content.find((it) => plain(it.code) === plain(code));
 
@@ -39,7 +39,7 @@ export function PromoCode({
       setQuote(quoted);
       return quoted;
     } catch (error) {
-      if (error instanceof Refused && code === accepted) {
+      if (error instanceof RejectedError && code === accepted) {
         setAccepted(undefined);
         setQuote(undefined);
       }
@@ -48,7 +48,7 @@ export function PromoCode({
   };
   const apply = (code: string) =>
     run(async () => {
-      setTyped(code);
+      setInput(code);
       choose((findOwn(code) ?? (await requestQuote(code))).code);
     });
   // A new quote restores the discount after a page load, and explains a rejected order.
@@ -56,10 +56,10 @@ export function PromoCode({
     if (accepted) void run(() => requestQuote(accepted));
   }, [reloads]);
 
-  const found = findOwn(typed) ?? (quote?.code === typed ? quote : undefined);
+  const found = findOwn(input) ?? (quote?.code === input ? quote : undefined);
   const error = problem
-    ? whyRefused(problem, isLoggedIn() && !own)
-    : found && !usable.includes(found) && whyUnusable(found);
+    ? rejectionReason(problem, isLoggedIn() && !own)
+    : found && !usable.includes(found) && unusableReason(found);
   return (
     <form
       class="promo-code"
@@ -68,12 +68,12 @@ export function PromoCode({
       <Field
         name="code"
         label={text.code}
-        defaultValue={typed}
+        defaultValue={input}
         autocomplete="off"
         autocapitalize="characters"
         spellcheck={false}
         maxLength={40}
-        isWrong={!!error}
+        isInvalid={!!error}
         required
       />
       <button class="button" aria-disabled={isBusy}>
@@ -87,7 +87,7 @@ export function PromoCode({
 }
 
 /** @param mayBeOwn whether the customer's own coupons have failed to load */
-function whyRefused({ code, retryAfter = 60 }: Problem, mayBeOwn: boolean): string {
+function rejectionReason({ code, retryAfter = 60 }: Problem, mayBeOwn: boolean): string {
   const reasons: Record<string, string> = {
     DISCOUNT_CODE_NOT_FOUND: mayBeOwn ? text.notChecked : text.unknown,
     DISCOUNT_CODE_EXPIRED: text.expired,
@@ -99,7 +99,7 @@ function whyRefused({ code, retryAfter = 60 }: Problem, mayBeOwn: boolean): stri
   return reasons[code] ?? text.notChecked;
 }
 
-function whyUnusable({ used, validFrom, validUntil, minimumSubtotal }: Promo): string {
+function unusableReason({ used, validFrom, validUntil, minimumSubtotal }: Promo): string {
   if (used) return text.used;
   if (validUntil && Date.parse(validUntil) <= now()) return text.expired;
   if (validFrom && now() < Date.parse(validFrom)) return text.notYet({ from: deadline(validFrom) });

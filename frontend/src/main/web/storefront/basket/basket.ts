@@ -15,7 +15,7 @@ addEventListener("storage", ({ key }) => {
   if (key === "basket" || key === null) basket.set(read());
 });
 
-function keep(lines: BasketLine[]) {
+function save(lines: BasketLine[]) {
   localStorage.setItem("basket", JSON.stringify(lines));
   basket.set(lines);
 }
@@ -24,16 +24,16 @@ const without = ({ id }: Wine) => basket.get().filter(({ wine }) => wine.id !== 
 
 export function addToBasket(wine: Wine, quantity: number) {
   const there = basket.get().find((line) => line.wine.id === wine.id)?.quantity ?? 0;
-  keep([...without(wine), { wine, quantity: there + quantity }]);
+  save([...without(wine), { wine, quantity: there + quantity }]);
 }
 
 export function changeQuantity(wine: Wine, quantity: number) {
-  keep(basket.get().map((line) => (line.wine.id === wine.id ? { wine, quantity } : line)));
+  save(basket.get().map((line) => (line.wine.id === wine.id ? { wine, quantity } : line)));
 }
 
 export const updateWine = (wine: Wine) =>
-  keep(basket.get().map((line) => (line.wine.id === wine.id ? { ...line, wine } : line)));
+  save(basket.get().map((line) => (line.wine.id === wine.id ? { ...line, wine } : line)));
 
-export const removeFromBasket = (wine: Wine) => keep(without(wine));
+export const removeFromBasket = (wine: Wine) => save(without(wine));
 
 export const isInStock = ({ wine }: BasketLine) => wine.forSale && wine.available > 0;

@@ -2,8 +2,8 @@ import type { NewOrder, Order } from "../../common/api";
 import { user } from "../../common/user";
 import { hasEnded } from "../../common/orderFacts";
 import { go } from "../../common/router";
-import { isRefusal } from "../../common/session";
-import { keepPaymentPlan, type PaymentPlan } from "../order/paymentPlan";
+import { isRejection } from "../../common/session";
+import { storePaymentPlan, type PaymentPlan } from "../order/paymentPlan";
 import { placeOrder } from "../order/placeOrder";
 import { isInStock, type BasketLine } from "./basket";
 import { quantityIn, setBasketOrder } from "./basketOrder";
@@ -19,7 +19,7 @@ const AFTER_AGE_CHECK = "/basket?verified";
 
 const storageKey = () => `purchase:${user.get()?.id}`;
 
-const keep = (purchase: Purchase, until: number) =>
+const save = (purchase: Purchase, until: number) =>
   sessionStorage.setItem(storageKey(), JSON.stringify({ purchase, until }));
 
 /**
@@ -29,20 +29,20 @@ const keep = (purchase: Purchase, until: number) =>
  * @returns the order if the saga has refused it
  */
 export async function buy(purchase: Purchase): Promise<Order | undefined> {
-  keep(purchase, Date.now() + RESUMES_WITHIN);
+  save(purchase, Date.now() + RESUMES_WITHIN);
   let order: Order;
   try {
     order = await placeOrder(purchase.order);
   } catch (error) {
     sessionStorage.removeItem(storageKey());
-    if (!isRefusal(error, "ADULT_CHECK_REQUIRED")) throw error;
-    keep(purchase, 0);
+    if (!isRejection(error, "ADULT_CHECK_REQUIRED")) throw error;
+    save(purchase, 0);
     go(`/adult-check?${new URLSearchParams({ then: AFTER_AGE_CHECK })}`);
     return undefined;
   }
   sessionStorage.removeItem(storageKey());
   if (hasEnded(order)) return order;
-  keepPaymentPlan(order.id, purchase.plan);
+  storePaymentPlan(order.id, purchase.plan);
   go(`/orders/${order.id}`, "replace");
   setBasketOrder({ id: order.id, lines: purchase.order.lines });
   return undefined;
@@ -54,12 +54,12 @@ export async function buy(purchase: Purchase): Promise<Order | undefined> {
  * idempotency key as before, so it is placed only once.
  */
 export function interruptedPurchase(lines: BasketLine[]) {
-  const kept: { purchase: Purchase; until: number } | null = JSON.parse(
+  const stored: { purchase: Purchase; until: number } | null = JSON.parse(
     sessionStorage.getItem(storageKey()) ?? "null",
   );
-  if (!kept) return undefined;
+  if (!stored) return undefined;
   const isVerified = location.pathname + location.search === AFTER_AGE_CHECK;
-  const { purchase, until } = kept;
+  const { purchase, until } = stored;
   const isUnchanged =
     lines.filter(isInStock).every(({ wine }) => quantityIn(purchase.order, wine.id) > 0) &&
     purchase.order.lines.every(({ productId, quantity }) =>

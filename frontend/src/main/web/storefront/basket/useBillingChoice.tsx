@@ -16,8 +16,8 @@ function addressIn(form: HTMLFormElement) {
 
 /** Offers a billing address in the checkout. A customer who needs none has nothing to do. */
 export function useBillingChoice() {
-  const [typed, drafting] = useFormDraft("billingAddress", addressIn);
-  const [isWanted, setWanted] = useState(!!typed && !!shop.invoices);
+  const [draft, drafting] = useFormDraft("billingAddress", addressIn);
+  const [isWanted, setWanted] = useState(!!draft && !!shop.invoices);
   const form = useRef<HTMLFormElement>(null);
   const address = () => (form.current ? addressIn(form.current) : undefined);
   return {
@@ -27,7 +27,7 @@ export function useBillingChoice() {
           <input type="checkbox" checked={isWanted} onChange={() => setWanted(!isWanted)} />
           <span>{text.wanted}</span>
         </label>
-        {isWanted && <ProposedFields typed={typed} />}
+        {isWanted && <ProposedFields typed={draft} />}
       </form>
     ),
     /** The fields may still be loading. */
@@ -38,9 +38,9 @@ export function useBillingChoice() {
 }
 
 /** The fields wait for the last address, because filling it in later would overwrite what was typed. */
-function ProposedFields({ typed }: { typed: BillingAddress | undefined }) {
-  const [mayHaveOne] = useState(!typed && isLoggedIn());
+function ProposedFields({ typed: draft }: { typed: BillingAddress | undefined }) {
+  const [mayHaveOne] = useState(!draft && isLoggedIn());
   const { data, problem } = useLoaded(mayHaveOne ? "/api/billing-addresses/latest" : undefined);
   if (mayHaveOne && !data && !problem) return <progress aria-label={text.title} />;
-  return <BillingFields start={typed ?? data?.address ?? { name: user.get()?.name ?? "" }} />;
+  return <BillingFields start={draft ?? data?.address ?? { name: user.get()?.name ?? "" }} />;
 }

@@ -8,7 +8,7 @@ import { LoginForm } from "../account/LoginForm";
 import { LoginLinkButton } from "../account/LoginLink";
 import { useProviders } from "../account/Providers";
 import { signUp, signUpAsGuest, SignUpFields } from "../account/SignUp";
-import { useTurn } from "../account/useTurn";
+import { useAuthRetry } from "../account/useAuthRetry";
 import { useDraft } from "../checkoutDraft";
 
 const text = orderTexts.checkout;
@@ -23,22 +23,22 @@ const FIELD_OF: Record<string, string> = { EMAIL_TAKEN: "email", PASSWORD_TOO_CO
  * @param problem that of the last click on that button
  */
 export function useBuyer(problem: Problem | undefined) {
-  const known = user.use();
-  const turn = useTurn();
+  const currentUser = user.use();
+  const authRetry = useAuthRetry();
   const form = useRef<HTMLFormElement>(null);
   const hasSession = useRef(false);
-  const [typed = { name: "", email: "", marketing: false }, setTyped] = useDraft("buyer");
+  const [draft = { name: "", email: "", marketing: false }, setDraft] = useDraft("buyer");
   const [isLoggingIn, setLoggingIn] = useState(false);
   // A default that changes during typing can move the cursor of an email field.
-  const initial = useMemo(() => typed, [isLoggingIn]);
+  const initial = useMemo(() => draft, [isLoggingIn]);
   const values = () => Object.fromEntries(new FormData(form.current!)) as Fields;
-  const wrongField = FIELD_OF[problem?.code ?? ""];
+  const invalidField = FIELD_OF[problem?.code ?? ""];
   useEffect(() => {
-    if (wrongField) form.current?.querySelector<HTMLElement>(`[name=${wrongField}]`)?.focus();
+    if (invalidField) form.current?.querySelector<HTMLElement>(`[name=${invalidField}]`)?.focus();
   }, [problem]);
 
   const createAccount = async (fields: Fields) =>
-    fields["password"] ? turn.openSession(await signUp(fields, turn)) : signUpAsGuest(fields, turn);
+    fields["password"] ? authRetry.openSession(await signUp(fields, authRetry)) : signUpAsGuest(fields, authRetry);
 
   const signUpForm = (
     <form
@@ -47,7 +47,7 @@ export function useBuyer(problem: Problem | undefined) {
       onSubmit={(event) => event.preventDefault()}
       onInput={() => {
         const { name = "", email = "", marketing } = values();
-        setTyped({ name, email, marketing: !!marketing });
+        setDraft({ name, email, marketing: !!marketing });
       }}
     >
       <h2>{text.details}</h2>
@@ -57,36 +57,36 @@ export function useBuyer(problem: Problem | undefined) {
           {loginTexts.title}
         </button>
       </p>
-      <SignUpFailure of={wrongField ? problem : undefined} />
-      {wrongField === "email" && !problem?.unclaimed && <LoginLinkButton then="/basket" />}
+      <SignUpFailure of={invalidField ? problem : undefined} />
+      {invalidField === "email" && !problem?.unclaimed && <LoginLinkButton then="/basket" />}
       <SignUpFields typed={initial} problem={problem} allowsGuest />
     </form>
   );
 
   return {
-    name: known?.name ?? typed.name,
+    name: currentUser?.name ?? draft.name,
     isLoggingIn,
     /** Whether the problem is shown at these fields. */
-    showsProblem: !!wrongField,
-    fields: known ? (
+    showsProblem: !!invalidField,
+    fields: currentUser ? (
       <div class="stack">
         <h2>{text.details}</h2>
         <p>
-          {known.name}, {known.email}
+          {currentUser.name}, {currentUser.email}
         </p>
       </div>
     ) : isLoggingIn ? (
-      <LogIn email={typed.email} onLeave={() => setLoggingIn(false)} />
+      <LogIn email={draft.email} onLeave={() => setLoggingIn(false)} />
     ) : (
       signUpForm
     ),
     reportValidity: () => form.current?.reportValidity() ?? true,
     /** Creates the account of a visitor, and logs it in without leaving the page. */
     async ensureAccount() {
-      if (known) return;
+      if (currentUser) return;
       if (!hasSession.current) await createAccount(values());
       hasSession.current = true;
-      remember(await turn.inTurn(() => get("/api/users/me")));
+      remember(await authRetry.withRetry(() => get("/api/users/me")));
     },
   };
 }

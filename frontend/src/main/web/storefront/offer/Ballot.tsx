@@ -9,11 +9,11 @@ import { dayAndTime, ordinal } from "../../common/format";
 import { useChanges } from "../../common/live";
 import { logInFirst } from "../../common/user";
 import { freshKey } from "../../common/idempotencyKey";
-import { repeatWhileAway } from "../../common/postOnce";
+import { retryWhileUnavailable } from "../../common/postOnce";
 import { call, isLoggedIn } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { isAnswered, useLoaded } from "../../common/useLoaded";
-import { keepReceipt } from "../keptReceipt";
+import { storeReceipt } from "../storedReceipt";
 import { LeaveButton } from "../LeaveButton";
 import { BallotProof } from "../release/BallotProof";
 import { LotReceipt } from "../release/InLottery";
@@ -39,18 +39,18 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   const ownPath = apiPath("/api/sales/{id}/entries/me", { id });
   // The entry is always requested, because the customer may have made it on another device.
   const optionalPath = apiPath("/api/sales/{id}/entries/me", { id, optional: true });
-  const own = useLoaded(isLoggedIn() ? optionalPath : undefined);
-  const entry = own.data;
-  useEffect(() => void own.reload(), [ballot.stage]);
+  const ownLot = useLoaded(isLoggedIn() ? optionalPath : undefined);
+  const entry = ownLot.data;
+  useEffect(() => void ownLot.reload(), [ballot.stage]);
   useChanges((change) => {
     const isNews = change ? change.id !== entry?.orderId : entry?.outcome === "WAITLISTED";
-    if (entry && isNews) void own.reload();
+    if (entry && isNews) void ownLot.reload();
   });
   const choice = useChoice(id, items, sale.minimumBottles);
   const [isChanging, setChanging] = useState(false);
   const { isBusy, problem, run } = useAction();
   const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
-  if (isLoggedIn() && !isAnswered(optionalPath) && !own.problem)
+  if (isLoggedIn() && !isAnswered(optionalPath) && !ownLot.problem)
     return <progress aria-label={sale.name} />;
 
   const takesEntries = ballot.stage === "ENTERING" && hasTime && sale.status !== "CLOSED";
@@ -59,17 +59,17 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
     // An entry replaces the earlier one, so each click has a key of its own.
     const headers = { "Idempotency-Key": freshKey() };
     const body = { items: choice.items, acceptsFewer: choice.acceptsFewer };
-    const { lotReceipt } = await repeatWhileAway(() =>
+    const { lotReceipt } = await retryWhileUnavailable(() =>
       call("POST", apiPath("/api/sales/{id}/entries", { id }), { body, headers }),
     );
-    keepReceipt(id, lotReceipt);
-    await own.reload();
+    storeReceipt(id, lotReceipt);
+    await ownLot.reload();
     setChanging(false);
     scrollTo(0, 0);
   };
   const afterWithdrawal = () => {
-    keepReceipt(id, undefined);
-    return own.reload();
+    storeReceipt(id, undefined);
+    return ownLot.reload();
   };
   const toggleChange = () => {
     choice.change({ quantities: quantitiesOf(entry?.items), acceptsFewer: !!entry?.acceptsFewer });
@@ -78,7 +78,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
 
   return (
     <>
-      {own.problem?.status !== 404 && <Failure of={own.problem} />}
+      {ownLot.problem?.status !== 404 && <Failure of={ownLot.problem} />}
       {entry?.excluded && (
         <p class="notice warning">
           {text.excluded}{" "}
@@ -86,7 +86,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
           {!ballot.listHash && text.canReadmit({ until: dayAndTime(ballot.listClosesAt) })}
         </p>
       )}
-      {isLoggedIn() && !own.problem && <ContradictedEntry sale={id} shown={entry?.lotReceipt} />}
+      {isLoggedIn() && !ownLot.problem && <ContradictedEntry sale={id} shown={entry?.lotReceipt} />}
       <BallotStatus sale={sale} ballot={ballot} entry={entry} RemindMe={RemindMe}>
         <button class="button" type="button" onClick={toggleChange}>
           {isChanging ? text.stay : text.change}

@@ -7,7 +7,7 @@ import { dayAndTime } from "../../common/format";
 import { isLoggedIn } from "../../common/session";
 import { bottlesOf, hasEnded } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
-import { UnderWay } from "../order/UnderWay";
+import { InProgress } from "../order/InProgress";
 import { useOrder, useTimeline } from "../order/useOrder";
 import { Cancelled } from "../release/parts";
 import { StatusPanel } from "../StatusPanel";
@@ -60,12 +60,12 @@ export function BallotStatus({ sale, ballot, entry, RemindMe, children }: Props)
         </StatusPanel>
       );
     case "AWAITING_BEACON":
-      return <UnderWay {...text.awaitingBeacon} />;
+      return <InProgress {...text.awaitingBeacon} />;
     case "DRAWING":
-      return <UnderWay {...text.drawing} />;
+      return <InProgress {...text.drawing} />;
     case "DRAWN":
       // The entry is still the one from before the draw, so the customer may have won.
-      if (isIn && entry.outcome === "IN_LOTTERY") return <UnderWay {...text.drawing} />;
+      if (isIn && entry.outcome === "IN_LOTTERY") return <InProgress {...text.drawing} />;
       return (
         <StatusPanel
           title={
@@ -87,7 +87,7 @@ const Until = ({ time }: { time: string }) => <Countdown seconds={useSecondsLeft
 function Won({ orderId }: { orderId: string }) {
   const { data: order, reload } = useOrder(orderId, false);
   const entries = useTimeline(order && hasEnded(order) ? order : undefined);
-  if (!order) return <UnderWay {...messages.status.deciding} />;
+  if (!order) return <InProgress {...messages.status.deciding} />;
   const title = text.winner({ count: bottlesOf(order) });
   return <OrderStatus order={order} entries={entries} reload={reload} title={title} />;
 }

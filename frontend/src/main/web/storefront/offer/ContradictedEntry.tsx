@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { proofTexts as text } from "../../messages/later";
-import { keepFirstReceipt, keepReceipt, keptReceipt } from "../keptReceipt";
+import { storeFirstReceipt, storeReceipt, storedReceipt } from "../storedReceipt";
 import { LotReceipt } from "../release/InLottery";
 import { claimsOf } from "../release/signedClaims";
 
@@ -15,13 +15,13 @@ export function ContradictedEntry({ sale, shown }: { sale: string; shown: string
   const [isContradicted, setContradicted] = useState(false);
   useEffect(() => {
     // The entry may have been made on another device.
-    keepFirstReceipt(sale, shown);
-    setContradicted(entryIn(keptReceipt(sale)) !== entryIn(shown));
+    storeFirstReceipt(sale, shown);
+    setContradicted(entryIn(storedReceipt(sale)) !== entryIn(shown));
   }, [sale, shown]);
   if (!isContradicted) return null;
 
   const accept = () => {
-    keepReceipt(sale, shown);
+    storeReceipt(sale, shown);
     setContradicted(false);
   };
   return (

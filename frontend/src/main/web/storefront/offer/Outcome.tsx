@@ -7,7 +7,7 @@ import { titleOf } from "../../common/wineTexts";
 import { LeaveButton } from "../LeaveButton";
 import { bottlesOf, hasEnded, isUnpaid } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
-import { UnderWay } from "../order/UnderWay";
+import { InProgress } from "../order/InProgress";
 import { useOrder, useTimeline } from "../order/useOrder";
 import { AdmissionReceipt } from "../release/AdmissionReceipt";
 import { StatusPanel } from "../StatusPanel";
@@ -30,7 +30,7 @@ export function Admitted(props: Props & { entry: { outcome: "ADMITTED" } }) {
   const { sale, items, entry, asked } = props;
   const { data: order, reload } = useOrder(entry.orderId, true);
   const entries = useTimeline(order && hasEnded(order) ? order : undefined);
-  if (!order) return <UnderWay {...messages.status.deciding} />;
+  if (!order) return <InProgress {...messages.status.deciding} />;
   const got = unitsHeld(entry, order);
   const short = items
     .map((it) => ({

@@ -9,7 +9,7 @@ import { logInFirst } from "../../common/user";
 import { openingOf } from "../../common/openingOf";
 import { Tiers } from "../../common/releaseConditions";
 import { isLoggedIn } from "../../common/session";
-import { UnderWay } from "../order/UnderWay";
+import { InProgress } from "../order/InProgress";
 import { mayHaveEntry } from "../ownEntries";
 import { InLottery, LotReceipt } from "../release/InLottery";
 import { Cancelled, Checklist, LotteryRules } from "../release/parts";
@@ -17,7 +17,7 @@ import { EntryQueue } from "../release/waiting";
 import { ReceiptCheck } from "../release/ReceiptCheck";
 import { useEntry } from "../release/useEntry";
 import { StatusPanel } from "../StatusPanel";
-import { useRemembered } from "../useRemembered";
+import { usePersistentState } from "../usePersistentState";
 import { type Quantities, quantitiesOf, useChoice } from "./choice";
 import { ChoiceBar, IfFewer, OfferedWines } from "./OfferedWines";
 import type { OfferItem, OfferProps } from "./OfferProps";
@@ -38,29 +38,29 @@ export function SeveralWines(props: OfferProps) {
   }));
   const choice = useChoice(sale.id, items, sale.minimumBottles);
   const request = { items: choice.items, acceptsFewer: choice.acceptsFewer };
-  const own = useEntry(sale, props.reload, request, !!bought);
-  const { entry, reload } = own;
+  const entryState = useEntry(sale, props.reload, request, !!bought);
+  const { entry, reload } = entryState;
   // The button is below the wines, and its result is shown above them.
   useEffect(() => void (entry && scrollTo(0, 0)), [entry?.outcome]);
 
   // Only the first order after a click is compared with the choice. Later ones come from waitlists.
-  const [firstOrder, setFirstOrder] = useRemembered(`first-order:${sale.id}`, "");
+  const [firstOrder, setFirstOrder] = usePersistentState(`first-order:${sale.id}`, "");
   useEffect(() => {
     if (entry?.orderId && !firstOrder) setFirstOrder(entry.orderId);
   }, [entry?.orderId]);
   const asked = !firstOrder || firstOrder === entry?.orderId ? choice.quantities : {};
   const enter = () => {
     setFirstOrder("");
-    return own.enter();
+    return entryState.enter();
   };
 
   const chooseAgain = (paid: Quantities) => {
     setBought(paid);
     if (Object.keys(paid).length > 0) choice.change({ quantities: {} });
-    own.startAgain();
+    entryState.startAgain();
   };
   const outcome = { sale, items, asked, reload, chooseAgain };
-  const all = { ...props, items, opening, choice, own: { ...own, enter } };
+  const all = { ...props, items, opening, choice, entryState: { ...entryState, enter } };
   const sent = quantitiesOf(entry && (entry.items ?? choice.items));
   const isOver = sale.status === "CLOSED" || !!sale.cancellationMessage;
   const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHaveEntry(sale.id);
@@ -103,16 +103,16 @@ function useOpening(sale: Sale) {
 type Props = OfferProps & {
   opening: ReturnType<typeof useOpening>;
   choice: ReturnType<typeof useChoice>;
-  own: ReturnType<typeof useEntry>;
+  entryState: ReturnType<typeof useEntry>;
 };
 
-function Status({ sale, opening, own: { entry, reload }, RemindMe }: Props) {
+function Status({ sale, opening, entryState: { entry, reload }, RemindMe }: Props) {
   const words = messages.release;
   const at = time(opening.at);
   if (sale.cancellationMessage) return <Cancelled words={sale.cancellationMessage} />;
   if (sale.status === "CLOSED") return <StatusPanel title={words.closed} settled />;
   if (entry?.outcome === "QUEUED") return <EntryQueue sale={sale} entry={entry} reload={reload} />;
-  if (sale.status === "PAUSED") return <UnderWay {...words.paused} />;
+  if (sale.status === "PAUSED") return <InProgress {...words.paused} />;
   if (entry?.outcome === "IN_LOTTERY")
     return <InLottery sale={sale.id} entry={entry} reload={reload} />;
   if (opening.isTooEarly) {
@@ -149,8 +149,8 @@ function Status({ sale, opening, own: { entry, reload }, RemindMe }: Props) {
   );
 }
 
-function Enter({ sale, opening, choice, own }: Props) {
-  const { problem } = own;
+function Enter({ sale, opening, choice, entryState }: Props) {
+  const { problem } = entryState;
   const isSoldOut = !opening.isEarly && sale.status === "SOLD_OUT";
   const label = () => {
     if (opening.isTooEarly) return messages.release.opensAt({ at: time(opening.at) });
@@ -162,7 +162,7 @@ function Enter({ sale, opening, choice, own }: Props) {
   const isBlocked =
     opening.isTooEarly ||
     sale.status === "PAUSED" ||
-    own.isBusy ||
+    entryState.isBusy ||
     (isLoggedIn() && choice.bottles === 0);
   const code = choice.acceptsFewer ? "CHOICE_SOLD_OUT" : "CHOICE_INCOMPLETE";
   return (
@@ -176,7 +176,7 @@ function Enter({ sale, opening, choice, own }: Props) {
         label={label()}
         isBlocked={isBlocked}
         problem={problem?.code === "SOLD_OUT" ? { ...problem, code } : problem}
-        onClick={() => (isLoggedIn() ? void own.enter() : logInFirst())}
+        onClick={() => (isLoggedIn() ? void entryState.enter() : logInFirst())}
       />
       {opening.isEarly && <LotteryRules sale={{ ...sale, startsAt: opening.at }} />}
     </>

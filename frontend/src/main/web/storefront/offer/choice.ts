@@ -1,5 +1,5 @@
 import type { Wine } from "../../common/api";
-import { useRemembered } from "../useRemembered";
+import { usePersistentState } from "../usePersistentState";
 
 /** One wine of a release, an allocation or a ballot, as it is offered to this customer. */
 export type Offered = {
@@ -68,7 +68,7 @@ export function useChoice(
   minimumBottles: number | undefined,
   preset: Quantities = {},
 ) {
-  const [chosen, remember] = useRemembered(`chosen:${key}`, {
+  const [chosen, remember] = usePersistentState(`chosen:${key}`, {
     quantities: {} as Quantities,
     acceptsFewer: true,
   });

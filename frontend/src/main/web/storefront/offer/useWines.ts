@@ -6,7 +6,7 @@ import { preloaded } from "../../common/preloaded";
 import { useAction } from "../../common/useAction";
 import type { Loaded } from "../../common/useLoaded";
 
-const UNTIL_RETRY = 5000;
+const RETRY_MILLIS = 5000;
 
 const pathOf = (id: string) => apiPath("/api/products/{id}", { id });
 
@@ -26,13 +26,13 @@ export function useWines<Item extends { productId: string }>(
   const reload = () =>
     run(async () => {
       const found = await Promise.all(missing.map(async (id) => [id, await find(id)] as const));
-      setWines((known) => ({ ...known, ...Object.fromEntries(found) }));
+      setWines((previous) => ({ ...previous, ...Object.fromEntries(found) }));
     });
 
   useEffect(() => {
     if (missing.length === 0 || isFinal) return;
     void reload();
-    const timer = setInterval(reload, UNTIL_RETRY * (1 + Math.random()));
+    const timer = setInterval(reload, RETRY_MILLIS * (1 + Math.random()));
     return () => clearInterval(timer);
   }, [missing.join(), isFinal]);
 
@@ -43,7 +43,7 @@ export function useWines<Item extends { productId: string }>(
   return {
     data: missing.length === 0 ? data : undefined,
     problem: isFinal ? problem : undefined,
-    isAway: !!problem && !isFinal,
+    isUnavailable: !!problem && !isFinal,
     reload,
   };
 }

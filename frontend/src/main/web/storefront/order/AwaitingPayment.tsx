@@ -12,7 +12,7 @@ import { CancelButton } from "./CancelButton";
 import { MoreTimeButton } from "./MoreTimeButton";
 import { PayButton } from "./PayButton";
 import type { OrderProps } from "./OrderProps";
-import { UnderWay } from "./UnderWay";
+import { InProgress } from "./InProgress";
 import { bottlesOf } from "../../common/orderFacts";
 import type { Problem } from "../../common/session";
 import { AddToBox } from "./Box";
@@ -20,7 +20,7 @@ import { MethodChoice } from "./MethodChoice";
 import { useOrderChoices } from "./useOrderChoices";
 
 /** Seconds left at which screen readers announce the time. */
-const TOLD_AT = [300, 120, 60, 30];
+const ANNOUNCED_AT = [300, 120, 60, 30];
 const LAST_MINUTE = 60;
 const OFFERS_MORE_TIME = 120;
 const SECONDS_PER_MARK = 5;
@@ -39,7 +39,7 @@ export function AwaitingPayment({
   const choices = useOrderChoices(order);
 
   useEffect(() => {
-    if (TOLD_AT.includes(seconds))
+    if (ANNOUNCED_AT.includes(seconds))
       announce(
         seconds < 60
           ? text.left.seconds({ seconds })
@@ -48,7 +48,7 @@ export function AwaitingPayment({
     if (seconds === 0) void reload();
   }, [seconds]);
 
-  if (seconds === 0) return <UnderWay {...text.over} />;
+  if (seconds === 0) return <InProgress {...text.over} />;
 
   const isLate = seconds < LAST_MINUTE;
   const isDeclined = problem?.code === "PAYMENT_DECLINED" && problem.noMoneyMoved;

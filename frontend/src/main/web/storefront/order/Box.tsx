@@ -59,20 +59,20 @@ export function useBoxChoice(isPossible: boolean) {
  *   thousand winners do not load their orders at the same moment.
  */
 export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: boolean }) {
-  const [isAsked, setAsked] = useState(false);
-  const { open, onFull } = useOpenBoxes(isAsked || !isFolded);
+  const [isRequested, setRequested] = useState(false);
+  const { open, onFull } = useOpenBoxes(isRequested || !isFolded);
   const { isBusy, problem, run } = useAction();
   const add = ({ id }: Order) => run(() => addToBox(order, id).then(reload));
   return (
     <>
-      {isFolded && !isAsked && (
+      {isFolded && !isRequested && (
         <p>
-          <button class="link" type="button" onClick={() => setAsked(true)}>
+          <button class="link" type="button" onClick={() => setRequested(true)}>
             {text.ask}
           </button>
         </p>
       )}
-      {isAsked && open?.length === 0 && <p role="status">{text.none}</p>}
+      {isRequested && open?.length === 0 && <p role="status">{text.none}</p>}
       {open?.map((first) => (
         <Offer key={first.id} first={first} onFull={onFull}>
           <div class="row">

@@ -18,7 +18,7 @@ export function CancelButton({
     <ConfirmButton
       label={label}
       title={text.title}
-      keep={text.keep}
+      cancelLabel={text.keep}
       class={large ? "large" : isPaid(props.order) ? "link" : ""}
       onToggle={setOpen}
       isBlocked={isPaid(props.order) && !!props.order.boxId && !isReady}

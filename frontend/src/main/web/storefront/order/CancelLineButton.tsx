@@ -4,7 +4,7 @@ import { money } from "../../common/format";
 import { orderedTitleOf } from "../../common/wineTexts";
 import { cancel, isPaid } from "./cancel";
 import { bottlesOf } from "../../common/orderFacts";
-import { GiveUpButton } from "./GiveUpButton";
+import { ReduceLineButton } from "./ReduceLineButton";
 import type { OrderProps } from "./OrderProps";
 
 /** Cancels units of one line. The order keeps its minimum, and at least one bottle. */
@@ -15,14 +15,14 @@ export function CancelLineButton({ line, ...props }: OrderProps & { line: OrderL
   const max = Math.min(line.quantity, Math.floor(spare / (line.packSize ?? 1)));
   if (max < 1) return null;
   return (
-    <GiveUpButton
+    <ReduceLineButton
       order={order}
       line={line}
       max={max}
       initial={max === line.quantity ? max : 1}
       label={line.quantity === 1 ? text.cancelWine : text.cancelSome}
       title={text.title({ wine: orderedTitleOf(line) })}
-      keep={text.keep}
+      cancelLabel={text.keep}
       isPossible={({ shortfall }) => shortfall === 0}
       action={(units) => cancel(props, { lines: [units] })}
     >
@@ -35,6 +35,6 @@ export function CancelLineButton({ line, ...props }: OrderProps & { line: OrderL
               : text.unpaid({ total: money(total) })}
         </p>
       )}
-    </GiveUpButton>
+    </ReduceLineButton>
   );
 }

@@ -4,7 +4,7 @@ import { Failure } from "../../common/Failure";
 import { money } from "../../common/format";
 import { useQuote } from "../../common/useQuote";
 import { orderTexts } from "../../messages/later";
-import { LostTerms } from "./GiveUpButton";
+import { LostTerms } from "./ReduceLineButton";
 
 /**
  * Says what cancelling a whole paid order refunds. An order that was added to a box needs a quote,

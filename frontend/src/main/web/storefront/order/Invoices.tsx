@@ -60,7 +60,7 @@ function Unfolded({ order }: { order: Order }) {
         <Change
           title={billingAddress ? text.change : text.give}
           button={text.save}
-          done={text.saved}
+          successMessage={text.saved}
           action={async (fields) => {
             await saveBillingAddress(order, fields as BillingAddress);
             await reload();

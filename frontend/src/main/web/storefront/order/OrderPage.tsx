@@ -7,7 +7,7 @@ import { OrderStatus } from "./OrderStatus";
 import { OrderSummary } from "./OrderSummary";
 import { Timeline } from "./Timeline";
 import type { OrderProps } from "./OrderProps";
-import { UnderWay } from "./UnderWay";
+import { InProgress } from "./InProgress";
 import { useHistory } from "./useHistory";
 import { type Payment, usePayment } from "./usePayment";
 import { usePaymentPlan } from "./usePaymentPlan";
@@ -26,13 +26,13 @@ export function OrderPage({ id }: { id: string }) {
   return (
     <Page title={title} class="order">
       <h1>{title}</h1>
-      <UnderWay {...messages.status.paying} />
+      <InProgress {...messages.status.paying} />
     </Page>
   );
 }
 
 function LiveOrder({ id, payment }: { id: string; payment: Payment }) {
-  const loaded = useOrder(id, false, payment.answer);
+  const loaded = useOrder(id, false, payment.updatedOrder);
   if (!loaded.data) return <Unloaded loaded={loaded} />;
   return <OrderDetails order={loaded.data} reload={loaded.reload} payment={payment} />;
 }
@@ -64,7 +64,7 @@ function OrderDetails({ order, reload, payment }: OrderProps & { payment: Paymen
     <Page title={text.title({ id: numberOf(order) })} class="order">
       <h1>{text.title({ id: numberOf(order) })}</h1>
       <div class="stack wider">
-        {plan.formerTotal !== undefined && !plan.isUnderWay && (
+        {plan.formerTotal !== undefined && !plan.isInProgress && (
           <p class="notice warning" role="alert">
             {orderTexts.checkout.totalChanged({
               before: money(plan.formerTotal),
@@ -72,8 +72,8 @@ function OrderDetails({ order, reload, payment }: OrderProps & { payment: Paymen
             })}
           </p>
         )}
-        {plan.isUnderWay ? (
-          <UnderWay {...orderTexts.checkout.toPayment} />
+        {plan.isInProgress ? (
+          <InProgress {...orderTexts.checkout.toPayment} />
         ) : (
           <OrderStatus
             order={order}
@@ -89,7 +89,7 @@ function OrderDetails({ order, reload, payment }: OrderProps & { payment: Paymen
             (state !== "REFUNDED" || message) && (
               <p key={id} class="notice">
                 {state === "SETTLED" && order.offlinePayment
-                  ? text.givenBack({ amount: money(amount) })
+                  ? text.surplusRefunded({ amount: money(amount) })
                   : text.refunds[state]({ amount: money(amount) })}{" "}
                 {settlement} {message}
               </p>

@@ -11,7 +11,7 @@ import { MissingAddress } from "./MissingAddress";
 import { OnHold } from "./OnHold";
 import type { OrderProps } from "./OrderProps";
 import { PaymentInstructions } from "./PaymentInstructions";
-import { UnderWay } from "./UnderWay";
+import { InProgress } from "./InProgress";
 
 type Props = OrderProps & {
   entries: TimelineEntry[];
@@ -37,9 +37,9 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
   }
   switch (order.status) {
     case "PENDING":
-      return <UnderWay {...text.deciding} />;
+      return <InProgress {...text.deciding} />;
     case "PAYING":
-      return <UnderWay {...text.paying} />;
+      return <InProgress {...text.paying} />;
     case "NOTPAYED":
       return order.offlinePayment ? (
         <PaymentInstructions

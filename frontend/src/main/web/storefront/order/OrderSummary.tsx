@@ -13,7 +13,7 @@ import { shop } from "../../common/shop";
 import { useLoaded } from "../../common/useLoaded";
 import { CancelLineButton } from "./CancelLineButton";
 import { hasEnded, unitsOf } from "../../common/orderFacts";
-import { GiveBack, useWithdrawals } from "./GiveBack";
+import { LineWithdrawal, useWithdrawals } from "./LineWithdrawal";
 import { Invoices } from "./Invoices";
 import { OrderAgain } from "./OrderAgain";
 import type { OrderProps } from "./OrderProps";
@@ -44,7 +44,7 @@ export function OrderSummary({
             {line.kept && canCancelLines && (
               <CancelLineButton order={order} reload={reload} line={line.kept} />
             )}
-            {line.kept && <GiveBack order={order} line={line.kept} of={withdrawals} />}
+            {line.kept && <LineWithdrawal order={order} line={line.kept} of={withdrawals} />}
           </Line>
         ))}
       </ul>
@@ -99,7 +99,7 @@ export function OrderSummary({
       )}
       {order.packedAt && order.status === "PREPARING" && <p class="soft">{delivery.packed}</p>}
       {shop.invoices !== undefined && !order.replaces && <Invoices order={order} />}
-      {canBeRepeated(order) && (
+      {canBeReordered(order) && (
         <div class="row">
           <OrderAgain order={order} />
         </div>
@@ -121,7 +121,7 @@ export function OrderSummary({
  * Whether "Order again" is offered. An ended order with one wine does not need it, because its
  * status links to that wine.
  */
-const canBeRepeated = (order: Order) =>
+const canBeReordered = (order: Order) =>
   hasEnded(order)
     ? order.lines.length > 1
     : ["SHIPPING", "DELIVERED", "COLLECTED"].includes(order.status) && order.lines.length > 0;
@@ -192,10 +192,10 @@ function RefundSums({ refunds }: { refunds: Refund[] }) {
 type LineProps = { line: BoughtLine; wines: Wine[]; children: ComponentChildren };
 
 function Line({ line, wines, children }: LineProps) {
-  const known = wines.find(({ id }) => id === line.productId);
+  const loadedWine = wines.find(({ id }) => id === line.productId);
   const wine =
-    useLoaded(known ? undefined : apiPath("/api/products/{id}", { id: line.productId })).data ??
-    known;
+    useLoaded(loadedWine ? undefined : apiPath("/api/products/{id}", { id: line.productId })).data ??
+    loadedWine;
   const pack = line.packSize ?? wine?.packSize;
   return (
     <li class="line">

@@ -20,8 +20,8 @@ import { orderedTitleOf, titleOf } from "../../common/wineTexts";
 export function OrdersPage() {
   const loaded = useLoaded(apiPath("/api/orders", { size: 100 }));
   useChanges((change) => {
-    const known = loaded.data?.content.find(({ id }) => id === change?.id);
-    if (!change || (change.type === "order" && known?.status !== change.status))
+    const listed = loaded.data?.content.find(({ id }) => id === change?.id);
+    if (!change || (change.type === "order" && listed?.status !== change.status))
       void loaded.reload();
   });
   if (!loaded.data) return <Unloaded loaded={loaded} />;
@@ -78,7 +78,7 @@ function Row({ order }: { order: Order }) {
   );
 }
 
-const LOOKS = {
+const BADGES = {
   PENDING: "",
   BACKORDERED: "",
   NOTPAYED: "warning",
@@ -99,7 +99,7 @@ function Badge({ order }: { order: Order }) {
   if (order.refunded) return <span class="badge ended">{text.refunded}</span>;
   return (
     <>
-      <span class={`badge ${LOOKS[order.status]}`}>
+      <span class={`badge ${BADGES[order.status]}`}>
         <span>
           {seconds > 0
             ? text.timeLeft({

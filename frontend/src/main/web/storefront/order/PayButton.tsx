@@ -3,14 +3,14 @@ import type { Order } from "../../common/api";
 import { money } from "../../common/format";
 import { Failure } from "../../common/Failure";
 import { useAction } from "../../common/useAction";
-import { leaveFor, startSession } from "./paymentSession";
+import { redirectTo, startSession } from "./paymentSession";
 import type { OrderChoices } from "./useOrderChoices";
 
 /** Starts an online payment. */
 export function PayButton({ order, choices }: { order: Order; choices: OrderChoices }) {
   const { isBusy, problem, run } = useAction();
   const pay = () =>
-    run(() => choices.submit(async (chosen) => leaveFor(await startSession(order, chosen), order)));
+    run(() => choices.submit(async (chosen) => redirectTo(await startSession(order, chosen), order)));
   return (
     <>
       {choices.ageField}

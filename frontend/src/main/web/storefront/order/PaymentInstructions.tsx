@@ -12,7 +12,7 @@ import { StatusPanel } from "../StatusPanel";
 import { CancelButton } from "./CancelButton";
 import { numberOf } from "../../common/orderFacts";
 import type { OrderProps } from "./OrderProps";
-import { UnderWay } from "./UnderWay";
+import { InProgress } from "./InProgress";
 import { MethodChoice } from "./MethodChoice";
 import { useOrderChoices } from "./useOrderChoices";
 
@@ -43,7 +43,7 @@ export function PaymentInstructions({ order, reload, problem }: Props) {
   const [isChanging, setChanging] = useState(false);
   const isOver = useSecondsLeft(order.paymentDueAt) === 0;
   useEffect(() => void (isOver && reload()), [isOver]);
-  if (isOver) return <UnderWay {...messages.status.toPay.over} />;
+  if (isOver) return <InProgress {...messages.status.toPay.over} />;
 
   return (
     <StatusPanel title={isTransfer ? text.transferTitle : text.pickupTitle}>

@@ -36,7 +36,7 @@ export function Timeline({ order, entries, unfold }: Props) {
         {entries
           .filter(({ code, superseded }) => !superseded && !HIDDEN.includes(code))
           .map(({ at, outcome, detail }) => (
-            <li class={outcome === "REFUSED" ? "refused" : ""}>
+            <li class={outcome === "REFUSED" ? "rejected" : ""}>
               <time dateTime={at}>{seconds(at)}</time>
               <p>{detail}</p>
             </li>

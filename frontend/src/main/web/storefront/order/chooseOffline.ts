@@ -1,7 +1,7 @@
 import type { Order } from "../../common/api";
 import { apiPath, type BodyOf } from "../../common/apiPath";
-import { repeatWhileAway } from "../../common/postOnce";
-import { call, isRefusal, Refused } from "../../common/session";
+import { retryWhileUnavailable } from "../../common/postOnce";
+import { call, isRejection, RejectedError } from "../../common/session";
 import { shop } from "../../common/shop";
 
 const PATH = "/api/orders/{id}/payment-method";
@@ -10,11 +10,11 @@ const PATH = "/api/orders/{id}/payment-method";
 export async function chooseOffline({ id }: Order, chosen: BodyOf<"PUT", typeof PATH>) {
   const body = { termsVersion: shop.terms, ...chosen };
   try {
-    await repeatWhileAway(() => call("PUT", apiPath(PATH, { id }), { body }));
+    await retryWhileUnavailable(() => call("PUT", apiPath(PATH, { id }), { body }));
   } catch (error) {
     // Here the pause bars only these payment methods, and not all orders.
-    throw isRefusal(error, "ORDERING_PAUSED")
-      ? new Refused({ ...error.problem, code: "OFFLINE_PAYMENT_PAUSED" })
+    throw isRejection(error, "ORDERING_PAUSED")
+      ? new RejectedError({ ...error.problem, code: "OFFLINE_PAYMENT_PAUSED" })
       : error;
   }
 }

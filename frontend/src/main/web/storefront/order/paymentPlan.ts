@@ -16,7 +16,7 @@ export type PaymentPlan = {
 const keyOf = (orderId: string) => `plan:${orderId}`;
 
 /** The plan belongs to this tab, so that the order's page opens no payment anywhere else. */
-export const keepPaymentPlan = (orderId: string, plan: PaymentPlan) =>
+export const storePaymentPlan = (orderId: string, plan: PaymentPlan) =>
   sessionStorage.setItem(keyOf(orderId), JSON.stringify(plan));
 
 export const paymentPlanOf = (orderId: string): PaymentPlan | undefined =>

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { Order, OrderStatus } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { useLoaded } from "../../common/useLoaded";
-import { SLOW_PACE, useTimeline } from "./useOrder";
+import { SLOW_POLL_MILLIS, useTimeline } from "./useOrder";
 
 const NEVER_PAID: OrderStatus[] = ["PENDING", "BACKORDERED", "NOTPAYED", "PAYING", "STOCK_OUT"];
 
@@ -24,7 +24,7 @@ export function useHistory(order: Order, isJustPaid = false) {
     isFolded || NEVER_PAID.includes(status)
       ? undefined
       : apiPath("/api/orders/{id}/refunds", { id, all: true }),
-    (all) => (all.some((refund) => refund.status === "PENDING") ? SLOW_PACE : undefined),
+    (all) => (all.some((refund) => refund.status === "PENDING") ? SLOW_POLL_MILLIS : undefined),
   );
   useEffect(() => void refunds.reload(), [status, updatedAt]);
 

@@ -6,26 +6,26 @@ import { isConnected, pushedOrders, useChanges } from "../../common/live";
 import { useLoaded } from "../../common/useLoaded";
 
 const SOON = 2000;
-export const SLOW_PACE = 10_000;
+export const SLOW_POLL_MILLIS = 10_000;
 
 /**
  * Loads an order. While the page is connected, each change of the order is pushed.
  *
  * @param isOfRelease true on the page of a release. That page waits for the order to be pushed, so
  * that a thousand winners do not request their orders at the same moment.
- * @param answer the order, if the page has just received it
+ * @param received the order, if the page has just received it
  */
-export function useOrder(id: string, isOfRelease: boolean, answer?: Order) {
+export function useOrder(id: string, isOfRelease: boolean, received?: Order) {
   const [waitsForPush, setWaitsForPush] = useState(
-    !!answer || (isOfRelease && pushedOrders.has(id)),
+    !!received || (isOfRelease && pushedOrders.has(id)),
   );
   const [pushed, take] = useState(pushedOrders.get(id));
-  const asked = useLoaded(waitsForPush ? undefined : apiPath("/api/orders/{id}", { id }));
-  const order = newer(asked.data ?? answer, pushed);
+  const fetched = useLoaded(waitsForPush ? undefined : apiPath("/api/orders/{id}", { id }));
+  const order = newer(fetched.data ?? received, pushed);
   const status = order?.status;
   const reload = () => {
     setWaitsForPush(false);
-    return asked.reload();
+    return fetched.reload();
   };
 
   // The order may have been pushed between the first rendering and this effect.
@@ -44,15 +44,15 @@ export function useOrder(id: string, isOfRelease: boolean, answer?: Order) {
 
   // An order in these states is also polled, because the saga usually decides within a moment and
   // the connection may be dead without the browser knowing.
-  const isUnderWay = status === "PENDING" || status === "PAYING" || (waitsForPush && !status);
-  const pace = isConnected() || isOfRelease ? SLOW_PACE : SOON;
+  const isInProgress = status === "PENDING" || status === "PAYING" || (waitsForPush && !status);
+  const pollInterval = isConnected() || isOfRelease ? SLOW_POLL_MILLIS : SOON;
   useEffect(() => {
-    if (!isUnderWay) return;
-    const timer = setInterval(reload, pace);
+    if (!isInProgress) return;
+    const timer = setInterval(reload, pollInterval);
     return () => clearInterval(timer);
-  }, [isUnderWay, pace, asked.reload]);
+  }, [isInProgress, pollInterval, fetched.reload]);
 
-  return { ...asked, data: order, reload };
+  return { ...fetched, data: order, reload };
 }
 
 /** Loads the timeline of an order, and again after each change. Without an order it is empty. */
@@ -70,7 +70,7 @@ export function useTimeline(order: Order | undefined) {
   return data ?? [];
 }
 
-const newer = (asked?: Order, pushed?: Order) =>
-  pushed && !(asked && Date.parse(asked.updatedAt) >= Date.parse(pushed.updatedAt))
+const newer = (fetched?: Order, pushed?: Order) =>
+  pushed && !(fetched && Date.parse(fetched.updatedAt) >= Date.parse(pushed.updatedAt))
     ? pushed
-    : asked;
+    : fetched;

@@ -1,7 +1,7 @@
 import { useRef } from "preact/hooks";
 import type { Api, Order } from "../../common/api";
 import { saveBillingAddress } from "../../common/invoices";
-import { repeatWhileAway } from "../../common/postOnce";
+import { retryWhileUnavailable } from "../../common/postOnce";
 import { useBillingChoice } from "../basket/useBillingChoice";
 import { discardDraft } from "../checkoutDraft";
 import { useAgeConfirmation } from "../useAgeConfirmation";
@@ -45,7 +45,7 @@ export function useOrderChoices(order: Order) {
       // The address fields may still be loading.
       if (isDelivery && !fulfilment?.address?.country) return;
       const address = billing.address();
-      if (address) await repeatWhileAway(() => saveBillingAddress(order, address));
+      if (address) await retryWhileUnavailable(() => saveBillingAddress(order, address));
       await send({ ...confirmed, ...(fulfilment && { fulfilment }) });
       if (isOpen) discardDraft();
     },

@@ -3,16 +3,16 @@ import type { Order, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { payOnce } from "../../common/postOnce";
 import { go, useQuery } from "../../common/router";
-import { Busy, problemOf, shownTotalKey, type Problem } from "../../common/session";
+import { BusyError, problemOf, shownTotalKey, type Problem } from "../../common/session";
 import { noteOf } from "./checkoutNote";
 
 /** After these problems, a reload continues the payment. */
-const UNANSWERED = ["AWAY", "BUSY", "UNAUTHENTICATED"];
+const RETRYABLE_CODES = ["UNREACHABLE", "BUSY", "UNAUTHENTICATED"];
 
 /** What came of a payment. It is empty if the page had none to complete. */
 export type Payment = {
   /** The order as the payment has left it. */
-  answer?: Order;
+  updatedOrder?: Order;
   problem?: Problem;
   /** Whether the payment was made just now, and not on an earlier visit to the same address. */
   isNew?: boolean;
@@ -34,19 +34,19 @@ export function usePayment(id: string) {
 
   useEffect(() => {
     if (!token) return;
-    let isShown = true;
+    let isMounted = true;
     const note = sessionStorage.getItem(noteOf(id));
     sessionStorage.removeItem(noteOf(id));
     void pay(id, token).then((result) => {
-      if (!isShown) return;
-      const { answer, problem } = result;
+      if (!isMounted) return;
+      const { updatedOrder, problem } = result;
       // 3-D Secure replaces this history entry, so that Back leads to the order and its Pay button
       // instead of resending the payment.
       if (problem?.url) return go(problem.url, "replace");
-      if (!UNANSWERED.includes(problem?.code ?? "")) change({ paymentKey: "", amount: "" });
-      setPayment({ ...result, isNew: !!(answer ?? note), wines: JSON.parse(note ?? "[]") });
+      if (!RETRYABLE_CODES.includes(problem?.code ?? "")) change({ paymentKey: "", amount: "" });
+      setPayment({ ...result, isNew: !!(updatedOrder ?? note), wines: JSON.parse(note ?? "[]") });
     });
-    return () => void (isShown = false);
+    return () => void (isMounted = false);
   }, [token]);
 
   return payment;
@@ -55,12 +55,12 @@ export function usePayment(id: string) {
 async function pay(id: string, token: string): Promise<Payment> {
   try {
     const path = apiPath("/api/orders/{id}/payment", { id });
-    const shown = sessionStorage.getItem(shownTotalKey(id));
+    const shownTotal = sessionStorage.getItem(shownTotalKey(id));
     return {
-      answer: await payOnce(path, { method: "CARD", token, ...(shown && { shownTotal: +shown }) }),
+      updatedOrder: await payOnce(path, { method: "CARD", token, ...(shownTotal && { shownTotal: +shownTotal }) }),
     };
   } catch (error) {
-    if (error instanceof Busy) return { problem: { status: 503, code: "BUSY" } };
+    if (error instanceof BusyError) return { problem: { status: 503, code: "BUSY" } };
     const problem = problemOf(error);
     // NOT_PAYABLE means that another tab or the provider itself completed the payment first. The
     // order then shows the result.

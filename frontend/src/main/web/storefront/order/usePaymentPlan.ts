@@ -1,14 +1,14 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Order } from "../../common/api";
 import { saveBillingAddress } from "../../common/invoices";
-import { repeatWhileAway } from "../../common/postOnce";
+import { retryWhileUnavailable } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { useRestored } from "../../common/useRestored";
 import { addToBox } from "./Box";
 import { chooseOffline } from "./chooseOffline";
 import type { OrderProps } from "./OrderProps";
-import { keepPaymentPlan, paymentPlanOf, type PaymentPlan } from "./paymentPlan";
-import { leaveFor, startSession } from "./paymentSession";
+import { storePaymentPlan, paymentPlanOf, type PaymentPlan } from "./paymentPlan";
+import { redirectTo, startSession } from "./paymentSession";
 
 /**
  * Carries out what the customer chose in the checkout, as soon as the saga has set the bottles
@@ -22,26 +22,26 @@ export function usePaymentPlan({ order, reload }: OrderProps) {
 
   useEffect(() => {
     if (!plan || hasStopped || !isToChoose) return;
-    let isShown = true;
+    let isMounted = true;
     void run(async () => {
       let session;
       try {
         session = await follow(plan, order);
       } finally {
-        keepPaymentPlan(order.id, { ...plan, isSpent: true });
+        storePaymentPlan(order.id, { ...plan, isSpent: true });
         if (!session) await reload();
-        if (!session || !isShown) setStopped(true);
+        if (!session || !isMounted) setStopped(true);
       }
-      if (session && isShown) leaveFor(session, order);
+      if (session && isMounted) redirectTo(session, order);
     });
-    return () => void (isShown = false);
+    return () => void (isMounted = false);
   }, [isToChoose]);
 
   // The back button may restore this document as it was when it left for the provider.
   useRestored(() => setStopped(true));
 
   return {
-    isUnderWay: isToChoose && !hasStopped,
+    isInProgress: isToChoose && !hasStopped,
     problem: isToChoose ? problem : undefined,
     /** The total of the checkout, if the order now has another one. */
     formerTotal: isToChoose && plan?.total !== order.total ? plan?.total : undefined,
@@ -54,8 +54,8 @@ export function usePaymentPlan({ order, reload }: OrderProps) {
  * @returns the session at the payment provider, if the customer is to go there
  */
 async function follow({ total, method, box, billingAddress }: PaymentPlan, placed: Order) {
-  if (billingAddress) await repeatWhileAway(() => saveBillingAddress(placed, billingAddress));
-  const order = box && !placed.boxId ? await repeatWhileAway(() => addToBox(placed, box)) : placed;
+  if (billingAddress) await retryWhileUnavailable(() => saveBillingAddress(placed, billingAddress));
+  const order = box && !placed.boxId ? await retryWhileUnavailable(() => addToBox(placed, box)) : placed;
   if (!method || !order.fulfilment || order.total !== total) return undefined;
   if (method !== "PROVIDER") {
     await chooseOffline(order, { method, shownTotal: total });

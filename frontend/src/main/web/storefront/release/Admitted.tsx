@@ -2,7 +2,7 @@ import { messages } from "../../messages";
 import type { Entry, Sale } from "../../common/api";
 import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
-import { UnderWay } from "../order/UnderWay";
+import { InProgress } from "../order/InProgress";
 import { useOrder, useTimeline } from "../order/useOrder";
 import { EnterAgain } from "./Choice";
 import { AdmissionReceipt } from "./AdmissionReceipt";
@@ -35,7 +35,7 @@ export function Admitted({ sale, entry, pack, isNew, startAgain }: Props) {
           <AdmissionReceipt receipt={entry.receipt} />
         </>
       ) : (
-        <UnderWay {...messages.status.deciding} />
+        <InProgress {...messages.status.deciding} />
       )}
       <RequestMore pack={pack} sale={sale.id} isNew={isNew} />
     </>

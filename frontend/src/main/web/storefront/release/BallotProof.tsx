@@ -6,12 +6,12 @@ import { getIfExists } from "../../common/getIfExists";
 import { announcedHash } from "../../common/lottery";
 import { itemsOf } from "../../common/sales";
 import { saveFile } from "../../common/saveFile";
-import { Away, get, isLoggedIn } from "../../common/session";
+import { UnavailableError, get, isLoggedIn } from "../../common/session";
 import { sha256 } from "../../common/sha256";
 import { useAction } from "../../common/useAction";
 import { titleOf } from "../../common/wineTexts";
 import { proofTexts as text, releaseTexts } from "../../messages/later";
-import { keptReceipt } from "../keptReceipt";
+import { storedReceipt } from "../storedReceipt";
 import type { OfferItem } from "../offer/OfferProps";
 import { BallotVerdict } from "./BallotVerdict";
 import { doubtAbout, verifyBallot, type Sighting, type Verdict } from "./verifyBallot";
@@ -156,14 +156,14 @@ function firstSighting(
 async function ownReceipt(id: string) {
   if (!isLoggedIn()) return undefined;
   return (
-    keptReceipt(id) ?? (await getIfExists(apiPath("/api/sales/{id}/lots/me", { id })))?.receipt
+    storedReceipt(id) ?? (await getIfExists(apiPath("/api/sales/{id}/lots/me", { id })))?.receipt
   );
 }
 
 /** Streams a public file. It has no time limit, and no token that tells the shop who is asking. */
 async function* download(path: string) {
   const { ok, body } = await fetch(path, { credentials: "omit" });
-  if (!ok) throw new Away();
+  if (!ok) throw new UnavailableError();
   if (!body) return;
   const reader = body.getReader();
   const decoder = new TextDecoder();
@@ -178,5 +178,5 @@ async function* download(path: string) {
 
 /** Browsers report a failed download, of a file or of drand-client, as a `TypeError`. */
 function asOutage(error: unknown): never {
-  throw error instanceof TypeError ? new Away() : error;
+  throw error instanceof TypeError ? new UnavailableError() : error;
 }

@@ -58,7 +58,7 @@ function OwnLot({ of: { own, rankings, outcomes }, wines }: Props<Verified>) {
         );
         return (
           <li>
-            {text.asked({ wine: wines[item]!, asked })}{" "}
+            {text.requested({ wine: wines[item]!, asked })}{" "}
             {place > 0 && text.place({ place, of: lots.length, units: won?.get(place) ?? 0 })}{" "}
             {lines?.map(describe).join(" ")}
           </li>

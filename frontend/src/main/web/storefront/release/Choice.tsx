@@ -3,36 +3,36 @@ import type { Order, Sale } from "../../common/api";
 import { hasEnded, isUnpaid, unitsOf } from "../../common/orderFacts";
 import { Quantity } from "../Quantity";
 import { limitOf } from "../../common/openingOf";
-import type { Wanted } from "./useWanted";
+import type { QuantityChoice } from "./useQuantityChoice";
 
 const text = releaseTexts.choice;
 
 type Props = {
-  wanted: Wanted;
+  requested: QuantityChoice;
   minimum: number;
   limit: number;
-  choose: (next: Wanted) => void;
+  choose: (next: QuantityChoice) => void;
   pack: number;
 };
 
 /** Asks how many units of a release the customer wants, and whether fewer would do. */
-export const Choice = ({ wanted, minimum, limit, choose, pack }: Props) => (
+export const Choice = ({ requested, minimum, limit, choose, pack }: Props) => (
   <>
     <Quantity
       id="quantity"
       label={releaseTexts.allocation.howMany({ pack })}
-      value={wanted.quantity}
+      value={requested.quantity}
       available={limit}
-      onChange={(next) => choose({ ...wanted, quantity: Math.min(next, limit) })}
+      onChange={(next) => choose({ ...requested, quantity: Math.min(next, limit) })}
     />
     {minimum > 1 && <p class="soft">{offerTexts.minimum({ count: minimum * pack })}</p>}
-    {wanted.quantity > 1 && (
+    {requested.quantity > 1 && (
       <label class="check">
         <input
           type="checkbox"
-          checked={wanted.acceptsFewer}
+          checked={requested.acceptsFewer}
           onChange={({ currentTarget }) =>
-            choose({ ...wanted, acceptsFewer: currentTarget.checked })
+            choose({ ...requested, acceptsFewer: currentTarget.checked })
           }
         />
         <span>{text.fewer}</span>

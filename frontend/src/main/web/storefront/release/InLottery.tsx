@@ -5,7 +5,7 @@ import { releaseTexts } from "../../messages/later";
 import type { Entry } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { time } from "../../common/format";
-import { keepReceipt, keptReceipt } from "../keptReceipt";
+import { storeReceipt, storedReceipt } from "../storedReceipt";
 import { LeaveButton } from "../LeaveButton";
 import { SaveReceipt } from "../SaveReceipt";
 import { StatusPanel } from "../StatusPanel";
@@ -22,22 +22,22 @@ type Props = {
 };
 
 /** Keeps the first receipt of each draw. Who loses in one tier can get a lot for the next one. */
-export function keepLotReceipt(sale: string, receipt: string) {
-  const kept = keptReceipt(sale);
-  if (!kept || drawOf(kept) < drawOf(receipt)) keepReceipt(sale, receipt);
+export function storeLotReceipt(sale: string, receipt: string) {
+  const stored = storedReceipt(sale);
+  if (!stored || drawOf(stored) < drawOf(receipt)) storeReceipt(sale, receipt);
 }
 
 const drawOf = (receipt: string) => Date.parse(claimsOf(receipt).drawAt);
 
 /** The status of a customer who waits for the draw. */
 export function InLottery({ sale, entry, pack, reload }: Props) {
-  useEffect(() => keepLotReceipt(sale, entry.lotReceipt), [sale, entry.lotReceipt]);
+  useEffect(() => storeLotReceipt(sale, entry.lotReceipt), [sale, entry.lotReceipt]);
   return (
     <StatusPanel title={text.entered}>
       <Countdown seconds={useSecondsLeft(entry.drawAt)} />
       {pack && (
         <p>
-          {text.asked({ units: messages.units({ count: claimsOf(entry.lotReceipt).units, pack }) })}
+          {text.requested({ units: messages.units({ count: claimsOf(entry.lotReceipt).units, pack }) })}
         </p>
       )}
       <p class="soft">{text.stay({ at: time(entry.drawAt) })}</p>
@@ -45,7 +45,7 @@ export function InLottery({ sale, entry, pack, reload }: Props) {
         <LeaveButton
           path={apiPath("/api/sales/{id}/entries/me", { id: sale })}
           reload={() => {
-            keepReceipt(sale, undefined);
+            storeReceipt(sale, undefined);
             return reload();
           }}
           text={{ ...text, stay: text.keep }}
@@ -59,7 +59,7 @@ export const LotReceipt = ({ sale }: { sale: string }) => (
   <div>
     <SaveReceipt
       path={apiPath("/api/sales/{id}/lots/me", { id: sale })}
-      kept={() => keptReceipt(sale)}
+      stored={() => storedReceipt(sale)}
       label={text.save}
       none={text.none}
     />

@@ -8,7 +8,7 @@ import { Failure } from "../../common/Failure";
 import { getIfExists } from "../../common/getIfExists";
 import { useAction } from "../../common/useAction";
 import { user } from "../../common/user";
-import { keptReceipt } from "../keptReceipt";
+import { storedReceipt } from "../storedReceipt";
 import { claimsOf } from "./signedClaims";
 import { verifyAdmission, type Verdict } from "./verifyAdmission";
 import { announcedHash } from "../../common/lottery";
@@ -68,7 +68,7 @@ export function ReceiptCheck({ sale }: { sale: Sale }) {
             autocomplete="off"
             spellcheck={false}
             required
-            defaultValue={keptReceipt(sale.id)}
+            defaultValue={storedReceipt(sale.id)}
             ref={field}
           />
         </div>
@@ -128,7 +128,7 @@ function Result({ of: verdict }: { of: Verdict }) {
   return (
     <div class="notice success stack">
       <p>
-        <strong>{text.right({ place: verdict.mine.number })}</strong>
+        <strong>{text.right({ place: verdict.ownAdmission.number })}</strong>
       </p>
       <table class="table">
         <thead>
@@ -140,11 +140,11 @@ function Result({ of: verdict }: { of: Verdict }) {
         </thead>
         <tbody>
           {verdict.neighbours.map((admission) => (
-            <tr aria-current={admission === verdict.mine}>
+            <tr aria-current={admission === verdict.ownAdmission}>
               <td>{admission.number}</td>
               <td>{milliseconds(admission.arrivedAt)}</td>
               <td>
-                {admission === verdict.mine ? (
+                {admission === verdict.ownAdmission ? (
                   text.you
                 ) : (
                   <code>

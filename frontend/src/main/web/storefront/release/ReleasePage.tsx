@@ -26,7 +26,7 @@ import { RemindMe } from "./RemindMe";
 /**
  * Returns how often the release is polled, in milliseconds. A connected page has it pushed instead.
  */
-function pace(sale: Sale) {
+function pollInterval(sale: Sale) {
   if (sale.status === "CLOSED") return undefined;
   if (sale.ballot) return 30_000;
   return Date.parse(openingOf(sale)) - now() > 60_000 ? 30_000 : 5_000;
@@ -34,7 +34,7 @@ function pace(sale: Sale) {
 
 /** The page of a sale, which is used before, during and after the sale. */
 export function ReleasePage({ id }: { id: string }) {
-  const loaded = useLoaded(apiPath("/api/sales/{id}", { id }), pace, true);
+  const loaded = useLoaded(apiPath("/api/sales/{id}", { id }), pollInterval, true);
   const sale = loaded.data;
   const story = <Story of={useLoaded(apiPath("/api/sales/{id}/story", { id })).data} />;
   if (!sale) return <Unloaded loaded={loaded} />;
@@ -97,7 +97,7 @@ function OneWine({ sale, reload, story }: Props) {
           <ReleaseStatus sale={sale} wine={wine} reload={reload} />
           <Tiers sale={sale} pack={wine.packSize} />
           {results.data && later && later !== "failed" && (
-            <later.Aftermath pack={wine.packSize} sale={sale} data={results.data} />
+            <later.ReleaseResults pack={wine.packSize} sale={sale} data={results.data} />
           )}
           {story}
           <section class="stack" aria-labelledby="about">

@@ -9,13 +9,13 @@ import { isLoggedIn } from "../../common/session";
 import { Tally } from "../../common/Tally";
 import { Failure } from "../../common/Failure";
 import { logInFirst } from "../../common/user";
-import { UnderWay } from "../order/UnderWay";
+import { InProgress } from "../order/InProgress";
 import { StatusPanel } from "../StatusPanel";
 import { useDeliveryCost } from "../useDeliveryCost";
 import { RemindMe } from "./RemindMe";
 import { openingOf } from "../../common/openingOf";
 import { useEntry } from "./useEntry";
-import { useWanted } from "./useWanted";
+import { useQuantityChoice } from "./useQuantityChoice";
 import { Cancelled, Checklist, LotteryRules, Unpaid } from "./parts";
 import { laterPart } from "../laterPart";
 import { isDrawn, lotterySeconds } from "../../common/lottery";
@@ -34,14 +34,14 @@ type Props = { sale: Sale; wine: Wine; reload: () => Promise<void> };
 
 /** The status of the sale and of the customer's entry, with the button to enter. */
 export function ReleaseStatus({ sale, wine, reload }: Props) {
-  const chosen = useWanted(sale, wine.packSize);
-  const request = chosen.wanted.quantity > 1 ? chosen.wanted : { quantity: 1 };
-  const own = useEntry(sale, reload, request, chosen.bought > 0);
+  const chosen = useQuantityChoice(sale, wine.packSize);
+  const request = chosen.requested.quantity > 1 ? chosen.requested : { quantity: 1 };
+  const entryState = useEntry(sale, reload, request, chosen.bought > 0);
   const mayHaveLot = isDrawn(sale) && isLoggedIn() && mayHaveEntry(sale.id);
   return (
     <>
-      <Status sale={sale} wine={wine} own={own} chosen={chosen} />
-      {mayHaveLot && own.entry?.outcome !== "ADMITTED" && <LotReceipt sale={sale.id} />}
+      <Status sale={sale} wine={wine} entryState={entryState} chosen={chosen} />
+      {mayHaveLot && entryState.entry?.outcome !== "ADMITTED" && <LotReceipt sale={sale.id} />}
     </>
   );
 }
@@ -49,14 +49,14 @@ export function ReleaseStatus({ sale, wine, reload }: Props) {
 function Status({
   sale,
   wine,
-  own,
+  entryState,
   chosen,
 }: Omit<Props, "reload"> & {
-  own: ReturnType<typeof useEntry>;
-  chosen: ReturnType<typeof useWanted>;
+  entryState: ReturnType<typeof useEntry>;
+  chosen: ReturnType<typeof useQuantityChoice>;
 }) {
-  const { entry, isNew, enter, reload, isBusy } = own;
-  const { quantity, acceptsFewer } = chosen.wanted;
+  const { entry, isNew, enter, reload, isBusy } = entryState;
+  const { quantity, acceptsFewer } = chosen.requested;
   const choice = isLoggedIn() && chosen.limit > 1 && <Choice {...chosen} pack={wine.packSize} />;
   const opensAt = openingOf(sale);
   const secondsLeft = useSecondsLeft(opensAt);
@@ -66,23 +66,23 @@ function Status({
   const text = messages.release;
   // An entry is often refused as sold out before the release's new status arrives. The page then
   // treats the release as sold out until the next status arrives.
-  const [refusedAt, wantedAll] = useMemo(
+  const [rejectedAt, requestedAll] = useMemo(
     () => [sale, quantity > 1 && !acceptsFewer] as const,
-    [own.problem],
+    [entryState.problem],
   );
   // A customer who wanted all units or none may still get fewer.
   const problem =
-    own.problem?.code === "SOLD_OUT" && wantedAll
-      ? { ...own.problem, code: "TOO_FEW" }
-      : own.problem;
-  const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === sale;
+    entryState.problem?.code === "SOLD_OUT" && requestedAll
+      ? { ...entryState.problem, code: "TOO_FEW" }
+      : entryState.problem;
+  const isJustSoldOut = problem?.code === "SOLD_OUT" && rejectedAt === sale;
   if (sale.cancellationMessage) {
     return <Cancelled words={sale.cancellationMessage} />;
   }
   if (entry?.outcome === "ADMITTED") {
     const startAgain = (bought: number) => {
       chosen.setBought(bought);
-      own.startAgain();
+      entryState.startAgain();
     };
     return (
       <Admitted
@@ -115,7 +115,7 @@ function Status({
       />
     );
   }
-  if (sale.status === "PAUSED") return <UnderWay {...text.paused} />;
+  if (sale.status === "PAUSED") return <InProgress {...text.paused} />;
 
   if (entry?.outcome === "IN_LOTTERY")
     return <InLottery sale={sale.id} entry={entry} pack={wine.packSize} reload={reload} />;

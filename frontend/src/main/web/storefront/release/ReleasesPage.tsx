@@ -42,7 +42,7 @@ export function ReleasesPage() {
   );
 }
 
-const LOOKS = {
+const BADGES = {
   SCHEDULED: "",
   OPEN: "success",
   PAUSED: "warning",
@@ -74,7 +74,7 @@ function Row({ sale, deadline }: { sale: Sale; deadline?: Deadline }) {
         <PerLitre price={price} of={wine} />
       </span>
       <div class="row">
-        <span class={`badge ${LOOKS[sale.status]}`}>
+        <span class={`badge ${BADGES[sale.status]}`}>
           {sale.ballot && sale.status !== "CLOSED"
             ? ballotTexts.stage({ stage: sale.ballot.stage })
             : releaseTexts.releases.statuses[sale.status]}

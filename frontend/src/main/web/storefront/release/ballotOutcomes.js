@@ -44,8 +44,8 @@ const SKEW = 5000;
  * @param {number} free
  */
 export function takes({ units, acceptsFewer }, item, free) {
-  const asked = units[item] ?? 0;
-  return asked <= free ? asked : acceptsFewer ? Math.max(0, free) : 0;
+  const requested = units[item] ?? 0;
+  return requested <= free ? requested : acceptsFewer ? Math.max(0, free) : 0;
 }
 
 /**

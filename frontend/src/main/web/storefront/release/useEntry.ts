@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { isConnected, useChanges } from "../../common/live";
 import { enterOnce } from "../../common/postOnce";
-import { call, isLoggedIn, isRefusal, Refused } from "../../common/session";
+import { call, isLoggedIn, isRejection, RejectedError } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { mayHaveEntry, rememberEntry } from "../ownEntries";
 import { useAction } from "../../common/useAction";
@@ -17,7 +17,7 @@ const OPENS_WITHIN = 10_000;
 /** Changes of position are pushed only to this many customers at the front of the waitlist. */
 const POSITIONS_SENT = 200;
 
-const POSITION_PACE = 20_000;
+const POSITION_POLL_MILLIS = 20_000;
 
 /**
  * The customer's entry in a sale, and the function that enters.
@@ -34,8 +34,8 @@ export function useEntry(
 ) {
   const path = apiPath("/api/sales/{id}/entries", { id: sale.id });
   const ownPath = apiPath("/api/sales/{id}/entries/me", { id: sale.id });
-  const [isBack, setBack] = useState(isLoggedIn() && mayHaveEntry(sale.id));
-  const before = useLoaded(isBack ? ownPath : undefined);
+  const [isReturning, setReturning] = useState(isLoggedIn() && mayHaveEntry(sale.id));
+  const before = useLoaded(isReturning ? ownPath : undefined);
   /** Null if the entry has ended since the page was opened. */
   const [entered, setEntered] = useState<Entry | null>();
   const { isBusy, problem, run } = useAction();
@@ -45,7 +45,7 @@ export function useEntry(
     try {
       setEntered(await call("GET", ownPath));
     } catch (error) {
-      if (!isRefusal(error, "ENTRY_NOT_FOUND")) throw error;
+      if (!isRejection(error, "ENTRY_NOT_FOUND")) throw error;
       setEntered(null);
     }
   };
@@ -58,9 +58,9 @@ export function useEntry(
         try {
           return setEntered(await enterOnce(path, request, ticket));
         } catch (error) {
-          const code = error instanceof Refused ? error.problem.code : undefined;
+          const code = error instanceof RejectedError ? error.problem.code : undefined;
           if (code === "ALREADY_ENTERED" && !wantsMore) {
-            setBack(true);
+            setReturning(true);
             return setEntered(await call("GET", ownPath));
           }
           const openings = [sale, ...(sale.tiers ?? [])].map((it) =>
@@ -92,8 +92,8 @@ export function useEntry(
   const hasWaitlists = itemsOf(sale).length > 1;
   useEffect(() => {
     if (lastPosition(entry) <= (hasWaitlists ? 0 : POSITIONS_SENT)) return;
-    const pace = POSITION_PACE * (1 + Math.random());
-    const timer = setInterval(() => document.hidden || void run(find), pace);
+    const pollInterval = POSITION_POLL_MILLIS * (1 + Math.random());
+    const timer = setInterval(() => document.hidden || void run(find), pollInterval);
     return () => clearInterval(timer);
   }, [entry]);
 
@@ -114,7 +114,7 @@ export function useEntry(
 
   return {
     entry,
-    isNew: !isBack,
+    isNew: !isReturning,
     enter,
     startAgain: () => setEntered(null),
     reload,

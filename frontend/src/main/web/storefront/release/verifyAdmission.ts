@@ -55,7 +55,7 @@ export type Verdict =
         | "PASSED_OVER";
     }
   | { isRight: true; lot: Lot; rank: number; of: number }
-  | { isRight: true; mine: Admission; neighbours: Admission[]; admitted: number };
+  | { isRight: true; ownAdmission: Admission; neighbours: Admission[]; admitted: number };
 
 type Units = Pick<Admission, "units" | "items">;
 const unitsOf = ({ units, items }: Units) => items ?? [units];
@@ -175,20 +175,20 @@ export async function verifyAdmission(
   }
   if (claims.drawAt) return verifyLot(claims, await loadLots(), admissions, lotterySecret);
   const place = admissions.findIndex(({ number }) => number === claims.number);
-  const mine = admissions[place];
+  const ownAdmission = admissions[place];
   const person = await sha256(`${sale}:${claims.sub}`);
   const compared = ["units", "arrivedAt", "admittedAt"] as const;
   if (
-    !mine ||
-    mine.person !== person ||
-    !hasSameUnits(mine, claims) ||
-    compared.some((claim) => mine[claim] !== claims[claim])
+    !ownAdmission ||
+    ownAdmission.person !== person ||
+    !hasSameUnits(ownAdmission, claims) ||
+    compared.some((claim) => ownAdmission[claim] !== claims[claim])
   ) {
     return { isRight: false, because: "NOT_IN_LOG" };
   }
   return {
     isRight: true,
-    mine,
+    ownAdmission,
     neighbours: admissions.slice(Math.max(0, place - 1), place + 2),
     admitted: admissions.length,
   };

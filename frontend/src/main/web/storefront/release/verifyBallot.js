@@ -113,8 +113,8 @@ function demand(holds, fault, detail) {
 export async function verifyBallot(evidence, report = () => {}) {
   const { sale, seen, result } = evidence;
   const work = (sale.ballot.entries + 1) * (result ? winesOf(sale).length + 1 : 1);
-  let done = 0;
-  const advance = (/** @type {number} */ lots) => report(Math.min(1, (done += lots) / work));
+  let processed = 0;
+  const advance = (/** @type {number} */ lots) => report(Math.min(1, (processed += lots) / work));
   try {
     const receipts = await readReceipts(evidence);
     const { lots, terms } = await readList(evidence, advance);
@@ -458,9 +458,9 @@ async function draw(evidence, lots, { items, winsMax = Infinity }, seed, advance
 async function rank({ sha256 }, lots, item, prefix, advance) {
   const scored = [];
   for await (const batch of batchesOf(lots)) {
-    const asking = batch.filter((it) => it.state === "ENTERED" && (it.units[item] ?? 0) > 0);
-    const scores = await Promise.all(asking.map((it) => sha256(`${prefix}:${it.person}`)));
-    scored.push(...asking.map((lot, index) => ({ lot, score: scores[index] ?? "" })));
+    const entrants = batch.filter((it) => it.state === "ENTERED" && (it.units[item] ?? 0) > 0);
+    const scores = await Promise.all(entrants.map((it) => sha256(`${prefix}:${it.person}`)));
+    scored.push(...entrants.map((lot, index) => ({ lot, score: scores[index] ?? "" })));
     advance(batch.length);
   }
   return scored.sort((a, b) => (a.score < b.score ? -1 : 1)).map((it) => it.lot);

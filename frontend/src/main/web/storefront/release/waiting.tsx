@@ -23,7 +23,7 @@ export function EntryQueue(props: {
       </p>
       <progress aria-label={text.title} />
       <p>
-        <strong>{text.turn({ seconds: entry.retryAfter })}</strong>
+        <strong>{text.estimatedWait({ seconds: entry.retryAfter })}</strong>
       </p>
       {props.pack && (
         <p>{text.left({ left: sale.remaining, ahead: entry.position - 1, pack: props.pack })}</p>

@@ -77,7 +77,7 @@ export function ShelfPage() {
   // The card of an allocation would also push the wines down if it arrived later.
   const areCardsKnown = allocations.data
     ? allocations.data.length === 0 || later
-    : allocations.problem || allocations.isAway;
+    : allocations.problem || allocations.isUnavailable;
   if (hasCards && !areCardsKnown) return <Unloaded loaded={allocations} />;
 
   const Heading = next ? "h2" : "h1";

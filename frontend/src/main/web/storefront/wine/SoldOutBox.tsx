@@ -24,17 +24,17 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const notice = apiPath("/api/products/{id}/restock-subscription", { id: wine.id });
   const waiting = useLoaded(isUser ? apiPath("/api/orders", { status: "BACKORDERED" }) : undefined);
   const subscription = useLoaded(isUser ? notice : undefined);
-  const [wanted, want] = useState<"BACKORDER" | "NOTIFY">("BACKORDER");
+  const [intent, setIntent] = useState<"BACKORDER" | "NOTIFY">("BACKORDER");
   const [quantity, setQuantity] = useState(1);
   const { coupon, field } = usePromoChoice(wine.price * quantity);
   const age = useAgeConfirmation(covers(coupon, wine.price * quantity));
   const { isBusy, problem, run } = useAction();
   const text = soldOutTexts;
 
-  const mine = waiting.data?.content.find(({ lines }) =>
+  const ownOrder = waiting.data?.content.find(({ lines }) =>
     lines.some(({ productId }) => productId === wine.id),
   );
-  if (mine) return <Backordered order={mine} />;
+  if (ownOrder) return <Backordered order={ownOrder} />;
 
   const backorder = () => {
     const confirmed = age.confirm();
@@ -103,7 +103,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
       onSubmit={(event) => {
         event.preventDefault();
         if (!isUser) logInFirst();
-        else if (wanted === "BACKORDER") void backorder();
+        else if (intent === "BACKORDER") void backorder();
         else void subscribe(true);
       }}
     >
@@ -114,8 +114,8 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
             <input
               type="radio"
               name="whenOutOfStock"
-              checked={wanted === value}
-              onChange={() => want(value)}
+              checked={intent === value}
+              onChange={() => setIntent(value)}
             />
             <span>
               <strong>{title}</strong>
@@ -124,8 +124,8 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
           </label>
         ))}
       </fieldset>
-      {wanted === "BACKORDER" && howMany}
-      {wanted === "BACKORDER" && field && (
+      {intent === "BACKORDER" && howMany}
+      {intent === "BACKORDER" && field && (
         <>
           {field}
           <p class="soft">{text.couponDetail}</p>
@@ -134,9 +134,9 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
       )}
       <Failure of={problem} />
       <button class="button primary large" aria-disabled={isBusy}>
-        {wanted === "BACKORDER" ? text.backorderButton : text.notify}
+        {intent === "BACKORDER" ? text.backorderButton : text.notify}
       </button>
-      {wanted === "BACKORDER" && <BuyerRights />}
+      {intent === "BACKORDER" && <BuyerRights />}
     </form>
   );
 }

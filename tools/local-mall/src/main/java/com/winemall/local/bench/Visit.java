@@ -132,7 +132,7 @@ final class Visit {
         inTurn("GET", "/api/users/me", null);
     }
 
-    /// Repeats a request as `useTurn.tsx` does.
+    /// Repeats a request as `useAuthRetry.tsx` does.
     private void inTurn(String method, String path, @Nullable String body) {
         long deadline = now() + LOGIN_PATIENCE;
         for (int attempt = 1; ; attempt++) {

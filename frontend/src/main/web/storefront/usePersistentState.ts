@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 
 /** A state that the browser keeps across reloads and logins. */
-export function useRemembered<T>(key: string, initial: T) {
+export function usePersistentState<T>(key: string, initial: T) {
   const [value, setValue] = useState<T>(
     () => JSON.parse(localStorage.getItem(key) ?? "null") ?? initial,
   );

@@ -11,14 +11,14 @@ export const minuteOf = (at: string) => inShopZone(at).toISO().slice(0, 16);
  * Returns the instant of a time that was typed into a form, in the shop's time zone. When the clocks
  * change, a time that they skip moves forward with them, and one that they repeat is the earlier one.
  */
-export function instantOf(typed: string): string {
-  const readings = inShopZone(typed).getPossibleOffsets();
+export function instantOf(input: string): string {
+  const readings = inShopZone(input).getPossibleOffsets();
   return new Date(Math.min(...readings.map((it) => it.toMillis()))).toISOString();
 }
 
 /** Returns the same time of day, some days after a typed time. */
-export const daysAfter = (typed: string, days: number) =>
-  new Date(Date.parse(`${typed}Z`) + days * 86_400_000).toISOString().slice(0, 16);
+export const daysAfter = (input: string, days: number) =>
+  new Date(Date.parse(`${input}Z`) + days * 86_400_000).toISOString().slice(0, 16);
 
 export const thisMinute = () => minuteOf(new Date(now()).toISOString());
 

@@ -19,7 +19,7 @@ type Props = {
   label: string;
   confirm?: string;
   title: string;
-  keep: string;
+  cancelLabel: string;
   /** Why the units are returned. A cancellation has no reason. */
   withdrawalReason?: WithdrawalReason;
   /** Further fields of the dialog. */
@@ -34,7 +34,7 @@ type Props = {
  * Lets the customer cancel or return units of a line. Its dialog first says what that does to the
  * coupon, to the delivery cost and to the money.
  */
-export function GiveUpButton({
+export function ReduceLineButton({
   order,
   line,
   max,
@@ -46,8 +46,8 @@ export function GiveUpButton({
   children,
   ...words
 }: Props) {
-  const [typed, setTyped] = useState<string>();
-  const units = { productId: line.productId, quantity: Number(typed) };
+  const [input, setInput] = useState<string>();
+  const units = { productId: line.productId, quantity: Number(input) };
   const isValid = Number.isInteger(units.quantity) && units.quantity >= 1 && units.quantity <= max;
   const { quote, problem } = useQuote(
     order,
@@ -57,7 +57,7 @@ export function GiveUpButton({
   return (
     <ConfirmButton
       {...words}
-      onToggle={(isOpen) => setTyped(isOpen ? String(initial) : undefined)}
+      onToggle={(isOpen) => setInput(isOpen ? String(initial) : undefined)}
       isBlocked={!quote || isPossible?.(quote) === false}
       action={() => action(units)}
     >
@@ -67,8 +67,8 @@ export function GiveUpButton({
           type="number"
           min={1}
           max={max}
-          value={typed ?? initial}
-          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          value={input ?? initial}
+          onInput={({ currentTarget }) => setInput(currentTarget.value)}
           required
         />
       )}

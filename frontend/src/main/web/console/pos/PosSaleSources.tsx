@@ -11,7 +11,7 @@ export const affectsCustomers = (taking: Api["PosSaleSources"] | undefined) =>
     taking.sales.some(({ promised }) => promised));
 
 /** Lists where the bottles of a sale at the POS come from. */
-export const Taking = ({ of: taking }: { of: Api["PosSaleSources"] }) => (
+export const PosSaleSources = ({ of: taking }: { of: Api["PosSaleSources"] }) => (
   <ul class="preview">
     {taking.free > 0 && <li>{words.free({ quantity: taking.free })}</li>}
     {taking.sales.map(({ quantity, promised }) => (

@@ -2,33 +2,33 @@ import { render } from "preact";
 import { useEffect } from "preact/hooks";
 import { act } from "preact/test-utils";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { away, Away, call } from "../../main/web/common/session";
-import { TurnNotice, useTurn } from "../../main/web/storefront/account/useTurn";
+import { outage, UnavailableError, call } from "../../main/web/common/session";
+import { RetryNotice, useAuthRetry } from "../../main/web/storefront/account/useAuthRetry";
 
 const enter = vi.hoisted(() => vi.fn<() => Promise<void>>());
 vi.mock("../../main/web/common/user", () => ({ enter }));
 vi.mock("../../main/web/messages/later", () => ({ loginTexts: { waiting: "Please wait" } }));
 
 const shop = vi.fn<() => Promise<Response>>();
-let turn: ReturnType<typeof useTurn>;
+let authRetry: ReturnType<typeof useAuthRetry>;
 
 function Form({ isBusy = false }) {
-  const own = useTurn();
-  useEffect(() => void (turn = own));
-  return <TurnNotice isBusy={isBusy} />;
+  const hook = useAuthRetry();
+  useEffect(() => void (authRetry = hook));
+  return <RetryNotice isBusy={isBusy} />;
 }
 
-const refusal = (status: number, code: string) => async () =>
+const rejection = (status: number, code: string) => async () =>
   new Response(JSON.stringify({ status, code }), {
     status,
     headers: { "Content-Type": "application/problem+json", "Retry-After": "2" },
   });
-const busy = refusal(503, "SERVICE_UNAVAILABLE");
+const busy = rejection(503, "SERVICE_UNAVAILABLE");
 
 /** Returns whether the login has succeeded. */
 async function logIn(more = {}) {
   const credentials = { email: "ann@example.com", password: "a long secret", ...more };
-  const outcome = turn.logIn(credentials, null).then(
+  const outcome = authRetry.logIn(credentials, null).then(
     () => true,
     () => false,
   );
@@ -39,7 +39,7 @@ async function logIn(more = {}) {
 beforeEach(async () => {
   vi.useFakeTimers();
   vi.resetAllMocks();
-  away.set(false);
+  outage.set(false);
   vi.stubGlobal("fetch", shop);
   await act(() => render(<Form />, document.body));
 });
@@ -47,7 +47,7 @@ beforeEach(async () => {
 afterEach(() => act(() => render(null, document.body)));
 
 test("a login is repeated until the shop takes it", async () => {
-  shop.mockImplementationOnce(busy).mockImplementationOnce(refusal(429, "TOO_MANY_REQUESTS"));
+  shop.mockImplementationOnce(busy).mockImplementationOnce(rejection(429, "TOO_MANY_REQUESTS"));
   shop.mockResolvedValue(new Response(null, { status: 204 }));
 
   expect(await logIn()).toBe(true);
@@ -68,26 +68,26 @@ test("the notice appears after two seconds, and goes with the answer", async () 
 });
 
 test.each([
-  ["a wrong password", refusal(401, "BAD_CREDENTIALS"), {}],
-  ["a locked login", refusal(429, "LOGIN_LOCKED"), {}],
+  ["a wrong password", rejection(401, "BAD_CREDENTIALS"), {}],
+  ["a locked login", rejection(429, "LOGIN_LOCKED"), {}],
   ["a two-factor code", busy, { code: "123456" }],
-])("%s is not repeated", async (_, answer, more) => {
-  shop.mockImplementation(answer);
+])("%s is not repeated", async (_, respond, more) => {
+  shop.mockImplementation(respond);
 
   expect(await logIn(more)).toBe(false);
   expect(shop).toHaveBeenCalledOnce();
 });
 
 test("a request that spends something is repeated only after the rate limit", async () => {
-  shop.mockImplementationOnce(refusal(429, "TOO_MANY_REQUESTS")).mockImplementation(busy);
+  shop.mockImplementationOnce(rejection(429, "TOO_MANY_REQUESTS")).mockImplementation(busy);
   const body = { email: "ann@example.com", password: "a long secret" };
 
-  const outcome = turn
-    .onceInTurn(() => call("POST", "/api/session/link", { body }))
+  const outcome = authRetry
+    .withRateLimitRetry(() => call("POST", "/api/session/link", { body }))
     .catch((error: unknown) => error);
   await vi.runAllTimersAsync();
 
-  expect(await outcome).toBeInstanceOf(Away);
+  expect(await outcome).toBeInstanceOf(UnavailableError);
   expect(shop).toHaveBeenCalledTimes(2);
 });
 

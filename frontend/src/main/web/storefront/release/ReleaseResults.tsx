@@ -1,15 +1,15 @@
 import { messages } from "../../messages";
-import { aftermathTexts } from "../../messages/later";
+import { releaseResultsTexts } from "../../messages/later";
 import type { Sale, Statistics } from "../../common/api";
 import { ReceiptCheck } from "./ReceiptCheck";
-import { RushChart } from "./RushChart";
+import { ArrivalsChart } from "./ArrivalsChart";
 import { isDrawn } from "../../common/lottery";
 
 type Props = { sale: Sale; data: Statistics; pack: number };
 
 /** The results of an ended sale, with the check of its admission log. */
-export function Aftermath({ sale, data, pack }: Props) {
-  const text = aftermathTexts;
+export function ReleaseResults({ sale, data, pack }: Props) {
+  const text = releaseResultsTexts;
   const { requests = 0, admitted = 0, paid = 0 } = data;
   // A lottery that was cancelled has lots, but no admissions.
   const check = (admitted > 0 || isDrawn(sale)) && <ReceiptCheck sale={sale} />;
@@ -20,7 +20,7 @@ export function Aftermath({ sale, data, pack }: Props) {
     <>
       <section class="stack" aria-labelledby="rush">
         <h2 id="rush">{text.title({ count: requests, quantity: sale.quantity, pack })}</h2>
-        <RushChart series={data.series} />
+        <ArrivalsChart series={data.series} />
         <dl class="stats">
           {soldOutAt && (
             <div>

@@ -1,6 +1,6 @@
 import { StatusPanel } from "../StatusPanel";
 
-export const UnderWay = ({ title, detail }: { title: string; detail: string }) => (
+export const InProgress = ({ title, detail }: { title: string; detail: string }) => (
   <StatusPanel title={title}>
     <progress aria-label={title} />
     <p>{detail}</p>

@@ -1,7 +1,7 @@
 import type { Order, PaymentMethod } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import type { Fields } from "../../common/Field";
-import { repeatWhileAway } from "../../common/postOnce";
+import { retryWhileUnavailable } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { shop } from "../../common/shop";
 import { Action } from "../Action";
@@ -10,7 +10,7 @@ import { text } from "../text";
 const words = text.offline;
 
 /** Chooses payment at pick-up or by transfer for a customer who is on the phone. */
-export function PaymentMethodForCaller({
+export function PhoneOrderPaymentMethod({
   order,
   reload,
 }: {
@@ -26,14 +26,14 @@ export function PaymentMethodForCaller({
   const choose = async ({ paymentMethod }: Fields<"paymentMethod">) => {
     const path = apiPath("/api/orders/{id}/payment-method", { id: order.id });
     const body = { method: paymentMethod as PaymentMethod, ...(age && { confirmedAge: age }) };
-    await repeatWhileAway(() => call("PUT", path, { body }));
+    await retryWhileUnavailable(() => call("PUT", path, { body }));
     await reload();
   };
   return (
     <Action
       title={words.chooseMethod}
       button={words.sendInstructions}
-      done={text.saved}
+      successMessage={text.saved}
       action={choose}
     >
       {methods.map((method) => (
@@ -45,7 +45,7 @@ export function PaymentMethodForCaller({
       {age && (
         <label class="check">
           <input type="checkbox" required />
-          <span>{words.callerIsOfAge({ age })}</span>
+          <span>{words.customerIsOfAge({ age })}</span>
         </label>
       )}
     </Action>

@@ -6,14 +6,14 @@ const keyOf = (sale: string) => `receipt:${sale}:${user.get()?.id}`;
  * The receipt that this browser got for the user's last entry to a sale. It is evidence
  * against the shop, so only the user's own actions replace it.
  */
-export const keptReceipt = (sale: string) => localStorage.getItem(keyOf(sale)) ?? undefined;
+export const storedReceipt = (sale: string) => localStorage.getItem(keyOf(sale)) ?? undefined;
 
 /** @param receipt absent to forget it */
-export function keepReceipt(sale: string, receipt: string | undefined) {
+export function storeReceipt(sale: string, receipt: string | undefined) {
   if (receipt) localStorage.setItem(keyOf(sale), receipt);
   else localStorage.removeItem(keyOf(sale));
 }
 
 /** Keeps a receipt that the shop shows, unless this browser has one already. */
-export const keepFirstReceipt = (sale: string, receipt: string | undefined) =>
-  keepReceipt(sale, keptReceipt(sale) ?? receipt);
+export const storeFirstReceipt = (sale: string, receipt: string | undefined) =>
+  storeReceipt(sale, storedReceipt(sale) ?? receipt);

@@ -10,7 +10,7 @@ import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { orderedTitleOf } from "../../common/wineTexts";
-import { GiveUpButton } from "./GiveUpButton";
+import { ReduceLineButton } from "./ReduceLineButton";
 
 /** Loads the returns of an order. Nothing is loaded before the wine has left the shop. */
 export const useWithdrawals = ({ id, status }: Order) =>
@@ -23,10 +23,10 @@ export const useWithdrawals = ({ id, status }: Order) =>
 type Props = { order: Order; line: OrderLine; of: Loaded<Withdrawals> };
 
 /** Offers to return bottles of a line, or shows the status of a return. */
-export function GiveBack({ order, line, of }: Props) {
+export function LineWithdrawal({ order, line, of }: Props) {
   const text = orderTexts.withdrawal;
   const [reason, setReason] = useState<WithdrawalReason>("CHANGED_MIND");
-  const keeping = useAction();
+  const cancellation = useAction();
   const explain = reason === "CHANGED_MIND" ? text.detail : text.shopsFault;
   const requested = of.data?.withdrawals.filter(
     ({ productId, status }) => productId === line.productId && status === "REQUESTED",
@@ -37,7 +37,7 @@ export function GiveBack({ order, line, of }: Props) {
   // There is no deadline until the delivery has been recorded.
   const until = of.data?.until;
   const isInTime = !until || now() < Date.parse(until);
-  const keep = (id: string) =>
+  const cancelWithdrawal = (id: string) =>
     call("DELETE", apiPath("/api/withdrawals/{id}", { id })).then(of.reload);
   return (
     <>
@@ -48,17 +48,17 @@ export function GiveBack({ order, line, of }: Props) {
           <button
             class="link"
             type="button"
-            aria-disabled={keeping.isBusy}
-            onClick={() => void keeping.run(() => keep(id))}
+            aria-disabled={cancellation.isBusy}
+            onClick={() => void cancellation.run(() => cancelWithdrawal(id))}
           >
             {text.keep}
           </button>
         </div>
       ))}
 
-      <Failure of={keeping.problem} />
+      <Failure of={cancellation.problem} />
       {isInTime && !order.refunded && !order.replaces && left > 0 && (
-        <GiveUpButton
+        <ReduceLineButton
           order={order}
           line={line}
           max={left}
@@ -66,7 +66,7 @@ export function GiveBack({ order, line, of }: Props) {
           label={text.button}
           confirm={text.confirm}
           title={text.title({ wine: orderedTitleOf(line) })}
-          keep={text.keep}
+          cancelLabel={text.keep}
           withdrawalReason={reason}
           fields={
             <WithdrawalReasonField
@@ -88,7 +88,7 @@ export function GiveBack({ order, line, of }: Props) {
               {until && <p>{text.until({ day: longDay(Date.parse(until) - 1) })}</p>}
             </>
           )}
-        </GiveUpButton>
+        </ReduceLineButton>
       )}
     </>
   );

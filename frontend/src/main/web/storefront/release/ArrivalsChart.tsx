@@ -1,4 +1,4 @@
-import { aftermathTexts } from "../../messages/later";
+import { releaseResultsTexts } from "../../messages/later";
 import type { Statistics } from "../../common/api";
 import { number } from "../../common/format";
 
@@ -8,8 +8,8 @@ const BARS_MAX = 20;
 const GAP = 8;
 
 /** Arrivals and admissions in each second. */
-export function RushChart({ series }: { series: Statistics["series"] }) {
-  const text = aftermathTexts;
+export function ArrivalsChart({ series }: { series: Statistics["series"] }) {
+  const text = releaseResultsTexts;
   const first = Date.parse(series[0]!.at);
   const seconds = series.filter(({ at }) => Date.parse(at) - first < BARS_MAX * 1000);
   const count = (Date.parse(seconds.at(-1)!.at) - first) / 1000 + 1;

@@ -5,22 +5,22 @@ import { Field, type Fields } from "../../common/Field";
 import { call } from "../../common/session";
 import { text } from "../text";
 
-type Props = { of: Withdrawal; done: (ended: Withdrawal) => unknown };
+type Props = { of: Withdrawal; onDone: (ended: Withdrawal) => unknown };
 
 /** Ends a return without a refund, and tells the customer why. */
-export const RefuseWithdrawal = ({ of: { id }, done }: Props) => (
+export const RejectWithdrawal = ({ of: { id }, onDone }: Props) => (
   <ConfirmButton
-    label={text.refuseWithdrawal}
-    title={text.refuseWithdrawalTitle}
-    keep={text.keep}
+    label={text.rejectWithdrawal}
+    title={text.rejectWithdrawalTitle}
+    cancelLabel={text.keep}
     action={async (body: Fields<"message">) =>
-      done(await call("POST", apiPath("/api/withdrawals/{id}/refusal", { id }), { body }))
+      onDone(await call("POST", apiPath("/api/withdrawals/{id}/refusal", { id }), { body }))
     }
   >
     <Field
       name="message"
-      label={text.refusalMessage}
-      hint={text.refusalHint}
+      label={text.rejectionMessage}
+      hint={text.rejectionHint}
       maxLength={500}
       required
     />

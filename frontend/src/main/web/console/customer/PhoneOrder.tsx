@@ -19,15 +19,15 @@ const words = text.customers;
 type Line = { wine: Wine; quantity: number };
 
 /** Places an order for a customer who calls. The customer then pays on the shop's own pages. */
-export function OrderForCaller({ customer, onPlaced }: { customer: User; onPlaced: () => void }) {
-  const [typed, setTyped] = useState("");
+export function PhoneOrder({ customer, onPlaced }: { customer: User; onPlaced: () => void }) {
+  const [input, setInput] = useState("");
   const [lines, setLines] = useState<Line[]>([]);
   const [placed, setPlaced] = useState<string>();
   const { isBusy, problem, run } = useAction();
 
   const add = (wine: Wine) => {
     setLines([...lines.filter((it) => it.wine.id !== wine.id), { wine, quantity: 1 }]);
-    setTyped("");
+    setInput("");
     setPlaced(undefined);
   };
   const submit = (event: SubmitEvent) => {
@@ -51,17 +51,17 @@ export function OrderForCaller({ customer, onPlaced }: { customer: User; onPlace
   };
   const isShort = lines.some(({ wine, quantity }) => quantity > wine.available);
   // The storefront has texts for these refusals too, but those address the customer.
-  const refusals: Record<string, string> = words.refusals;
-  const refusal = problem && refusals[problem.code];
+  const rejections: Record<string, string> = words.rejections;
+  const rejection = problem && rejections[problem.code];
   return (
     <Section title={words.orderFor} span={4}>
       <Field
         type="search"
         label={text.findWine}
-        value={typed}
-        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+        value={input}
+        onInput={({ currentTarget }) => setInput(currentTarget.value)}
       />
-      {typed.trim() && <Wines q={typed} choose={add} />}
+      {input.trim() && <Wines q={input} choose={add} />}
       {lines.length > 0 && (
         <form class="stack" onSubmit={submit}>
           {lines.map((line) => (
@@ -83,11 +83,11 @@ export function OrderForCaller({ customer, onPlaced }: { customer: User; onPlace
           <Field name="promoCode" label={words.promoCode} maxLength={64} />
           <label class="check">
             <input type="checkbox" required />
-            <span>{words.asked({ name: customer.name })}</span>
+            <span>{words.requestedByCustomer({ name: customer.name })}</span>
           </label>
-          {refusal ? (
+          {rejection ? (
             <p class="notice danger" role="alert">
-              {refusal}
+              {rejection}
             </p>
           ) : (
             <Failure of={problem} />
@@ -138,11 +138,11 @@ function Wines({ q, choose }: { q: string; choose: (wine: Wine) => void }) {
  */
 function LineField({ line, change }: { line: Line; change: (...next: Line[]) => void }) {
   const { wine, quantity } = line;
-  const own = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   // The button that added this line has been removed, so the line's field takes the focus.
-  useEffect(() => own.current!.querySelector("input")!.focus(), []);
+  useEffect(() => container.current!.querySelector("input")!.focus(), []);
   return (
-    <div class="row" ref={own}>
+    <div class="row" ref={container}>
       <Field
         type="number"
         label={titleOf(wine)}
