@@ -1,4 +1,4 @@
-/** Vite serves `npm run dev` and `npm test`. The pages that are shipped are bundled by `pom.xml`. */
+/** Vite serves `npm run dev` and `npm test`. The production bundle is built by `pom.xml`. */
 import { spawnSync } from "node:child_process";
 import { defineConfig } from "vitest/config";
 

@@ -183,7 +183,7 @@ public final class MessageCompiler {
             return "_[" + quoted(node.getName()) + "]";
         }
 
-        /// Dates and money depend on the shop's zone and currency, so the pages format them.
+        /// Dates and money depend on the shop's zone and currency, so the frontend formats them.
         private String number(ArgNode node) {
             var style = node.getSimpleStyle() == null ? "" : node.getSimpleStyle().strip();
             if (!node.getTypeName().equals(NUMBER) || !style.matches("(" + SCALE + "[\\d.]+)?")) {
@@ -226,7 +226,7 @@ public final class MessageCompiler {
         }
 
         private static IllegalArgumentException unsupported(ArgNode node) {
-            return new IllegalArgumentException("the pages do not support " + node);
+            return new IllegalArgumentException("the frontend does not support " + node);
         }
     }
 }

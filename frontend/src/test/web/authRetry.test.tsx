@@ -46,7 +46,7 @@ beforeEach(async () => {
 
 afterEach(() => act(() => render(null, document.body)));
 
-test("a login is repeated until the shop takes it", async () => {
+test("a login is retried until the shop takes it", async () => {
   shop.mockImplementationOnce(busy).mockImplementationOnce(rejection(429, "TOO_MANY_REQUESTS"));
   shop.mockResolvedValue(new Response(null, { status: 204 }));
 
@@ -55,7 +55,7 @@ test("a login is repeated until the shop takes it", async () => {
   expect(enter).toHaveBeenCalledOnce();
 });
 
-test("the notice appears after two seconds, and goes with the answer", async () => {
+test("the notice appears after two seconds, and goes with the response", async () => {
   await act(() => render(<Form isBusy />, document.body));
   const notice = document.querySelector("[aria-live]")!;
   expect(notice.textContent).toBe("");
@@ -78,7 +78,7 @@ test.each([
   expect(shop).toHaveBeenCalledOnce();
 });
 
-test("a request that spends something is repeated only after the rate limit", async () => {
+test("a request that spends something is retried only after the rate limit", async () => {
   shop.mockImplementationOnce(rejection(429, "TOO_MANY_REQUESTS")).mockImplementation(busy);
   const body = { email: "ann@example.com", password: "a long secret" };
 
@@ -91,7 +91,7 @@ test("a request that spends something is repeated only after the rate limit", as
   expect(shop).toHaveBeenCalledTimes(2);
 });
 
-test("a form that the customer has left repeats nothing", async () => {
+test("a form that the customer has left retries nothing", async () => {
   shop.mockImplementation(async () => {
     await act(() => render(null, document.body));
     return busy();

@@ -58,7 +58,7 @@ function chained(rows, hash = sha256(pool)) {
 
 /**
  * Five customers get their roles in the order of their scores for three bottles of red wine. The
- * first is excluded, the second wins two, the third refuses a single bottle, and the fourth takes
+ * first is excluded, the second wins two, the third declines a single bottle, and the fourth takes
  * it. One win is the limit, so only the fifth gets white wine. The receipt is that of the fourth.
  *
  * Each outcome is `[event, wine, role, units, more]`; a role from 0 to 4 stands for that customer.

@@ -80,7 +80,7 @@ test("the pause doubles up to ten seconds, and is short again after a success", 
   expect(pauses).toEqual([2000, 4000, 8000, 10_000, 10_000, 2000]);
 });
 
-test("the pause is random, so that a crowd does not return at once", async () => {
+test("the pause is random, so that clients do not all reconnect at once", async () => {
   vi.mocked(Math.random).mockReturnValue(0);
 
   expect(await loseConnection()).toBe(500);
@@ -96,7 +96,7 @@ test("the page loads what it may have missed, and watches again on the new conne
   expect(latest().sent).toEqual([{ type: "watch", paths: ["/api/holiday"] }]);
 });
 
-test("an entry stops waiting for its answer as soon as the connection is lost", async () => {
+test("an entry stops waiting for its response as soon as the connection is lost", async () => {
   const response = enter({ key: "first" });
 
   latest().close();

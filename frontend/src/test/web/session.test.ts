@@ -32,7 +32,7 @@ test.each([429, 500, 503])(
   },
 );
 
-test("a failed refresh is repeated after Retry-After", async () => {
+test("a failed refresh is retried after Retry-After", async () => {
   refresh.mockReturnValueOnce(responseWith(503)).mockImplementation(() => {
     document.cookie = REFRESHED;
     return responseWith(200);

@@ -48,12 +48,12 @@ export function AddressFields({ present, isForStaff, isCountryFixed, recipient, 
   const { problem, run } = useAction();
   const id = useId();
   // The fields wait for their defaults, because filling them in later would overwrite what was
-  // typed. If a request is refused, they start empty.
+  // typed. If a request is rejected, they start empty.
   if (!(rules.data ?? rules.problem) || (hasEarlier && !(loaded.data ?? loaded.problem))) {
     return <progress aria-label={text.loading} />;
   }
 
-  // If the country is fixed, only that one is offered, because the API would refuse any other.
+  // If the country is fixed, only that one is offered, because the API would reject any other.
   const homeCountry = present?.address?.country;
   const countries = isCountryFixed && homeCountry ? [homeCountry] : (rules.data?.countries ?? []);
   const earlier = (loaded.data ?? []).filter(({ address }) => countries.includes(address.country));

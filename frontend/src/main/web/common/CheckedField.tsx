@@ -10,7 +10,7 @@ type Props = ComponentProps<typeof Field> & {
 };
 
 /**
- * A field that only the API can check. Once a request is refused because of it, it takes the focus
+ * A field that only the API can check. Once a request is rejected because of it, it takes the focus
  * and shows the advice until it is edited.
  */
 export function CheckedField({ path, advice, ...field }: Props) {

@@ -4,7 +4,7 @@ import { localized } from "./language";
 
 /**
  * The merchant's picture and text for a sale. The picture is only decorative, and must not delay
- * anything that a crowd's page needs.
+ * anything that a page needs during a traffic spike.
  */
 export const Story = ({ of: { text, picture } = {} }: { of: Api["SaleStory"] | undefined }) =>
   text || picture ? (

@@ -1,4 +1,4 @@
-/** The pages' names for the schemas of `docs/reference/openapi.yaml`. */
+/** The frontend's names for the schemas of `docs/reference/openapi.yaml`. */
 
 import type { components } from "./schemas";
 

@@ -1,4 +1,4 @@
-/** The paths of `docs/reference/openapi.yaml`, and the types of what each of them takes and answers. */
+/** The paths of `docs/reference/openapi.yaml`, and the types of what each of them takes and returns. */
 
 import type { Claim, Entry, PageOf } from "./api";
 import type { paths } from "./schemas";
@@ -60,7 +60,7 @@ export const entered = <Name extends string>(query: URLSearchParams, names: read
   ) as Partial<Record<Name, Entered>>;
 
 /**
- * The paths that have the method `M` and answer it with a `T`. A template that needs no parameters
+ * The paths that have the method `M` and respond with a `T`. A template that needs no parameters
  * is such a path as it stands.
  */
 export type PathFor<M extends Method, T = unknown> =
@@ -96,7 +96,7 @@ export type ParametersOf<T extends Template> = ([Declared<T, "path">] extends [n
   ([Declared<T, "query">] extends [never] ? unknown : Query<Declared<T, "query">>);
 
 /**
- * Refuses the fields of `Actual` that `Expected` lacks. By itself, TypeScript does that only for an
+ * Rejects the fields of `Actual` that `Expected` lacks. By itself, TypeScript does that only for an
  * object that is written in place.
  */
 export type NoOthers<Actual, Expected> = [Actual] extends [string | Blob | undefined]

@@ -477,7 +477,7 @@ const WIDTHS: [letters: RegExp, width: number][] = [
   [/^/, 0.57],
 ];
 
-/** Caches the widths, because [fit] asks for the same letters thousands of times. */
+/** Caches the widths, because [fit] measures the same letters thousands of times. */
 const widthCache: Record<string, number> = {};
 
 function widthOf(words: string, spacing: number) {

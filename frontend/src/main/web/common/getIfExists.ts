@@ -1,7 +1,7 @@
 import type { PathFor } from "./apiPath";
 import { get, RejectedError } from "./session";
 
-/** Like [get], but returns undefined if the API answers 404. */
+/** Like [get], but returns undefined if the API returns 404. */
 export const getIfExists = <P extends PathFor<"GET">>(path: P) =>
   get(path).catch((error: unknown) => {
     if (error instanceof RejectedError && error.problem.status === 404) return undefined;

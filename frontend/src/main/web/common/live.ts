@@ -38,7 +38,7 @@ type Watcher = { path: string; onPush: (body?: unknown) => void };
 const RETRY_MAX = 10_000;
 
 /**
- * If an entry has no answer after this many milliseconds, the connection counts as dead and the
+ * If an entry has no response after this many milliseconds, the connection counts as dead and the
  * entry is sent as an HTTP request. The timeout has to be long enough for a shop that is merely
  * slow, because HTTP requests from all waiting customers would make it slower still.
  */
@@ -83,7 +83,7 @@ export function useChanges(listener: Listener) {
 }
 
 /**
- * Asks the gateway to push a resource of the API while the page is connected.
+ * Subscribes to a resource of the API, which the gateway pushes while the page is connected.
  *
  * @returns a function that stops watching
  */
@@ -110,7 +110,7 @@ function sendWatched() {
 /**
  * Sends an entry to a release, or the claim of a coupon, over the WebSocket.
  *
- * @returns undefined if there is no connection, or if it is lost before the answer arrives
+ * @returns undefined if there is no connection, or if it is lost before the response arrives
  */
 export function enter(request: object) {
   return new Promise<EntryResponse | undefined>((resolve) => {
@@ -150,7 +150,7 @@ function receive(frame: Frame) {
 }
 
 async function connect() {
-  // If the token cannot be refreshed, the gateway refuses the connection, and the usual retry
+  // If the token cannot be refreshed, the gateway rejects the connection, and the usual retry
   // follows.
   await refreshIfExpired();
   const isUser = isLoggedIn();

@@ -19,7 +19,7 @@ export function nextDeadline(sale: Sale, opensAt = sale.startsAt): Deadline {
     : { of: "draw", at: ballot.drawAt };
 }
 
-/** Says what happens when, such as "Entries end on Friday 4 December at 14:00." */
+/** Describes what happens when, such as "Entries end on Friday 4 December at 14:00." */
 export const deadlineText = ({ of, at }: Deadline) =>
   messages.release.deadline({ of, date: longDay(at), at: time(at) });
 

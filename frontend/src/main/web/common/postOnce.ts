@@ -19,7 +19,7 @@ const PAYMENT_ATTEMPTS = 10;
 
 /**
  * Sends a request that must take effect only once, even after a second click, a retry or a reload.
- * The same request keeps its idempotency key until it gets an answer.
+ * The same request keeps its idempotency key until it gets a response.
  */
 export const postOnce: Post<Record<string, string>> = (path, body, headers = {}) =>
   once(path, body, (key) => post(path, body, key, headers));
@@ -58,7 +58,7 @@ async function once<T>(
   const key = storedKey(name, JSON.stringify(body));
   try {
     const response = await retryWhileUnavailable(() => send(key), attempts);
-    // The key is kept during a lottery, because repeating the request with it fetches the result.
+    // The key is kept during a lottery, because retrying the request with it fetches the result.
     if ((response as { outcome?: string } | undefined)?.outcome !== "IN_LOTTERY")
       localStorage.removeItem(name);
     return response;
@@ -68,7 +68,7 @@ async function once<T>(
   }
 }
 
-/** Repeats a request a few times while it has no answer, and obeys `Retry-After`. */
+/** Retries a request a few times while it has no response, and obeys `Retry-After`. */
 export async function retryWhileUnavailable<T>(send: () => Promise<T>, attempts = ATTEMPTS): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {

@@ -11,7 +11,7 @@ const page = location.pathname;
 let responses: Record<string, unknown> = JSON.parse(element?.textContent ?? "{}");
 
 // The document carries the second in which the gateway wrote it, which gives a first estimate of
-// the server's time. After a cache in front it may be two seconds late, until the first answer of
+// the server's time. After a cache in front it may be two seconds late, until the first response of
 // the API or of the connection corrects it.
 if (element) {
   const middle = Number(element.dataset["second"]) * 1000 + 500;

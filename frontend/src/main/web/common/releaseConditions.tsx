@@ -2,7 +2,7 @@ import { messages } from "../messages";
 import type { Sale } from "./api";
 import { day, dayAndTime } from "./format";
 
-/** Says which accounts may enter a release, unless all may. */
+/** Shows which accounts may enter a release, unless all may. */
 export function WhoMayEnter({ sale }: { sale: Sale }) {
   const { confirmedBefore, boughtBefore } = sale.safeguards ?? {};
   return confirmedBefore || boughtBefore ? (
@@ -16,7 +16,7 @@ export function WhoMayEnter({ sale }: { sale: Sale }) {
   ) : null;
 }
 
-/** Says when a release opens to which customers, unless it opens to all at once. */
+/** Shows when a release opens to which customers, unless it opens to all at once. */
 export const Tiers = ({ sale: { tiers, items }, pack }: { sale: Sale; pack: number }) =>
   tiers?.length ? (
     <div>

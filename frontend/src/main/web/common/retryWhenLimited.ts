@@ -1,6 +1,6 @@
 import { RejectedError } from "./session";
 
-/** Repeats the request after 429, when its `Retry-After` has passed. */
+/** Retries the request after 429, when its `Retry-After` has passed. */
 export async function retryWhenLimited<T>(action: () => Promise<T>): Promise<T> {
   for (;;) {
     try {

@@ -36,7 +36,7 @@ export const sharesOf = (allocation: OwnAllocation): Api["OwnItem"][] =>
 /** Whether a sale is shown under its own name with a list of wines, and not as its one wine. */
 export const hasWineList = (sale: Sale) => itemsOf(sale).length > 1 || !!sale.ballot;
 
-/** Says how many wines a sale has, and how they are shared out. */
+/** Describes how many wines a sale has, and how they are shared out. */
 export const summaryOf = (sale: Sale) =>
   messages.release.summary({
     count: itemsOf(sale).length,

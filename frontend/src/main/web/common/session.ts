@@ -27,13 +27,13 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   challenge?: { challenge: string; salt: string; maxnumber: number };
   /** The address has an imported account that its owner has not claimed. */
   unclaimed?: boolean;
-  /** The time until which such requests are refused. */
+  /** The time until which such requests are rejected. */
   until?: string;
   /** The number of seconds to wait, from the header `Retry-After`. */
   retryAfter?: number;
 };
 
-/** The API refused the request. */
+/** The API rejected the request. */
 export class RejectedError extends Error {
   constructor(readonly problem: Problem) {
     super(`${problem.status} ${problem.code}`);
@@ -44,7 +44,7 @@ export class RejectedError extends Error {
   }
 }
 
-/** There was no answer, or the service was unavailable: the same request may succeed later. */
+/** There was no response, or the service was unavailable: the same request may succeed later. */
 export class UnavailableError extends Error {
   /** @param retryAfter the number of seconds to wait, from the header `Retry-After` */
   constructor(readonly retryAfter?: number) {
@@ -52,7 +52,7 @@ export class UnavailableError extends Error {
   }
 }
 
-/** A payment has to wait for others. It is repeated as after an outage, but the shop is up. */
+/** A payment has to wait for others. It is retried as after an outage, but the shop is up. */
 export class BusyError extends UnavailableError {}
 
 /** Returns the problem that a page shows for a failed request. Any other error is thrown again. */
@@ -68,7 +68,7 @@ export const isRejection = (error: unknown, code: string): error is RejectedErro
 /** Whether the shop or the connection was down at the last request. */
 export const outage = createStore(false);
 
-/** The fields that the API named when it last refused a request because of them. */
+/** The fields that the API named when it last rejected a request because of them. */
 export const invalidFields = createStore<NonNullable<Problem["errors"]>>([]);
 
 /** When the access token expires. The tokens themselves are in cookies that scripts cannot read. */
@@ -138,7 +138,7 @@ async function send(method: string, path: string, init?: RequestInit): Promise<R
   }
 }
 
-/** Asks the user to log in again, and tells whether they have. Only the console has this. */
+/** Prompts the user to log in again, and returns whether they have. Only the console has this. */
 export const stepUp: { prompt?: () => Promise<boolean> } = {};
 
 /** Whether the request needs a recent login (RFC 9470), which a refresh does not give. */
@@ -166,7 +166,7 @@ type Options<Actual, Body> = undefined extends Body
   ? [options?: Call<Actual & NoOthers<Actual, Body>>]
   : [options: Call & { body: Actual & NoOthers<Actual, Body> }];
 
-/** Calls the API. The path decides which methods and bodies compile, and what the answer is. */
+/** Calls the API. The path decides which methods and bodies compile, and what the response is. */
 export const call: <M extends Method, P extends PathFor<M>, Body extends BodyOf<M, P>>(
   method: M,
   path: P,
@@ -197,7 +197,7 @@ async function requestFile(method: string, path: string, options: Call): Promise
   let response = await send(method, path, init);
   if (seen !== undefined && !path.startsWith("/api/session") && (await isOutdated(response))) {
     const failure = await refresh(seen);
-    // The user is still logged in, so the refusal must not lead to the sign-in page.
+    // The user is still logged in, so the rejection must not lead to the sign-in page.
     if (failure) {
       outage.set(true);
       throw failure;
@@ -218,7 +218,7 @@ async function requestFile(method: string, path: string, options: Call): Promise
 }
 
 /**
- * Returns the error to throw for a problem. A problem has no code if a proxy answered instead of
+ * Returns the error to throw for a problem. A problem has no code if a proxy responded instead of
  * the shop.
  */
 export function failureOf(problem: Problem, retryAfter?: number) {

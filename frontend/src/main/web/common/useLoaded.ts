@@ -7,7 +7,7 @@ import { UnavailableError, get, RejectedError, type Problem } from "./session";
 export type Loaded<T> = {
   data: T | undefined;
   problem: Problem | undefined;
-  /** The service did not answer. The request is repeated. */
+  /** The service did not respond. The request is retried. */
   isUnavailable: boolean;
   reload: () => Promise<void>;
 };
@@ -26,20 +26,20 @@ export const clearCache = () => cache.clear();
 /** Returns the last response for a path, without a request. */
 export const cachedResponse = (path: string) => cache.get(path);
 
-/** Returns whether a path was answered, even without content. */
+/** Returns whether a path has a cached response, even an empty one. */
 export const isCached = (path: string) => cache.has(path);
 
 const RETRY = { first: 1000, max: 10_000 };
 
 /**
- * Marks a request as a poll, which an overloaded gateway refuses before any other request (RFC
+ * Marks a request as a poll, which an overloaded gateway rejects before any other request (RFC
  * 9218).
  */
 const POLL = { Priority: "u=7" };
 
 /**
  * These statuses mean that the data is gone or that this visitor may not see it, so the request is
- * not repeated.
+ * not retried.
  */
 const FINAL = [401, 403, 404, 410];
 

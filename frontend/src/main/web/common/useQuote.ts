@@ -7,7 +7,7 @@ import { call, problemOf, type Problem } from "./session";
 type QuoteResult = { quote?: Quote; problem?: Problem };
 
 /**
- * Asks order-service what the order would cost without some of its bottles. Returns an empty object
+ * Requests a quote for the order without some of its bottles. Returns an empty object
  * if `request` is undefined, and while the response has not arrived.
  */
 export function useQuote(

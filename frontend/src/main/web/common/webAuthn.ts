@@ -49,7 +49,7 @@ export async function addPasskey(
   });
 }
 
-/** Lets the user choose a passkey, and returns its answer to a new challenge. */
+/** Lets the user choose a passkey, and returns its assertion for a new challenge. */
 export async function requestPasskey(
   options: CredentialRequestOptions = {},
 ): Promise<Api["PasskeyAssertion"]> {

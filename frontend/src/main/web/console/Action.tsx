@@ -92,7 +92,7 @@ export function Action<Name extends string = string, Result = unknown>({
 }
 
 type MoreProps = {
-  /** Tells the menu of a section from that of the page. */
+  /** Distinguishes the menu of a section from that of the page. */
   label?: string;
   /** Actions, buttons that ask for confirmation, and links with the class `button`. */
   children: ComponentChildren;

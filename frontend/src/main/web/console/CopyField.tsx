@@ -7,7 +7,7 @@ export function CopyField({ value, words }: { value: string; words: Words }) {
   const input = useRef<HTMLInputElement>(null);
   const [outcome, setOutcome] = useState("");
 
-  // A browser may refuse the clipboard, and has none on plain HTTP. The value is selected first, so
+  // A browser may reject the clipboard, and has none on plain HTTP. The value is selected first, so
   // that it can then be copied by hand.
   const copy = async () => {
     input.current!.select();

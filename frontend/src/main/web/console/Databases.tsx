@@ -44,7 +44,7 @@ function differingClocks(databases: Database[]) {
   return [...new Map(clocks.map((clock) => [clock.server, clock])).values()];
 }
 
-/** Returns a short description of each fault of the databases. */
+/** Returns a short description of each issue with the databases. */
 export function useDatabaseIssues() {
   const databases = databaseStore.use();
   const losses = lossesOf(databases).length;

@@ -12,7 +12,7 @@ type Props = Record<"name" | "detail", string> & {
 };
 
 /**
- * A button that deletes something that was created by mistake. The API refuses the deletion if
+ * A button that deletes something that was created by mistake. The API rejects the deletion if
  * other data depends on it.
  */
 export const DeleteButton = ({ name, path, detail, list }: Props) => (

@@ -2,7 +2,7 @@ import { Failure } from "../common/Failure";
 import type { Problem } from "../common/session";
 import { text } from "./text";
 
-/** Shows why a file or a list was refused, and lists each invalid cell. */
+/** Shows why a file or a list was rejected, and lists each invalid cell. */
 export function FileFailure({ of: problem }: { of: Problem | undefined }) {
   const faults: Record<string, string> = text.files.faults;
   const fault = faults[problem?.status === 413 ? "TOO_LARGE" : (problem?.fileFault ?? "")];

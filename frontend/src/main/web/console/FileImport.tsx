@@ -23,7 +23,7 @@ export type ChosenFile = {
 };
 
 type Props = {
-  /** Returns the API path that takes a file and answers with its `FilePreview`. */
+  /** Returns the API path that takes a file and responds with its `FilePreview`. */
   columnsPath: (query: { titleRow?: number }) => PathFor<"POST", Preview>;
   label: string;
   hint: string;
@@ -35,7 +35,7 @@ type Props = {
   questions?: ComponentType<{ of: ChosenFile }>;
   button: string;
   /**
-   * Called with the file and the values of the inputs in `children`. If the API refuses the
+   * Called with the file and the values of the inputs in `children`. If the API rejects the
    * request, the form shows the reason.
    */
   action: (file: ChosenFile, inputs: Record<string, string>) => Promise<unknown>;

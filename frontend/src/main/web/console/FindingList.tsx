@@ -78,7 +78,7 @@ export function FindingList({ checkedAt }: { checkedAt: string | undefined }) {
   );
 }
 
-/** Asks for a new preview each time that the dialog opens, and after each failure. */
+/** Requests a new preview each time that the dialog opens, and after each failure. */
 function Repair({ finding, update }: Props) {
   const path = apiPath("/api/audit/findings/{id}/repairs", { id: finding.id });
   const [offered, setOffered] = useState<OfferedRepairs>();

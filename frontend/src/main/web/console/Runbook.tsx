@@ -17,7 +17,7 @@ const SECTIONS = new Map(
     }),
 );
 
-/** Shows the runbook's advice on a known problem, folded away. */
+/** Shows the runbook's advice on a known problem, collapsed. */
 export function Runbook({ section }: { section: string }) {
   const [isOpen, setOpen] = useState(false);
   const advice = SECTIONS.get(section);

@@ -15,7 +15,7 @@ type Props = { of: User; needsCode: boolean };
 
 type Resolver = (hasLoggedIn: boolean) => void;
 
-/** Asks for a new login when the API demands one. The refused requests are then sent again. */
+/** Asks for a new login when the API demands one. The rejected requests are then sent again. */
 export function StepUp(props: Props) {
   const [waiting, setWaiting] = useState<Resolver[]>([]);
   stepUp.prompt = () => new Promise((resolve) => setWaiting((earlier) => [...earlier, resolve]));

@@ -65,7 +65,7 @@ export function useSystem() {
   return { sagas, letters, audit, open, broken, silent, isLoaded, issues };
 }
 
-/** Returns a sentence that names the faults, or says that there are none. */
+/** Returns a sentence that names the issues, or states that there are none. */
 export const verdictOn = (issues: string[]) =>
   text.verdict({ issues: issues.join(", "), count: issues.length });
 

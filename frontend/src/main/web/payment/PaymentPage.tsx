@@ -30,7 +30,7 @@ type Prepared = { amount: number; pay: Pay; payer?: Payer; opensWindow?: boolean
 export function PaymentPage({ id }: { id: string }) {
   const query = new URLSearchParams(location.search);
   // PortOne returns with `code` if the payment failed, and without a token if it has already
-  // charged the card. The server trusts neither, and asks PortOne itself.
+  // charged the card. The server trusts neither, and queries PortOne itself.
   const approved = query.has("code")
     ? null
     : (query.get("paymentToken") ?? query.get("paymentId") ?? query.get("payment_intent"));

@@ -11,7 +11,7 @@ const RELOAD_MILLIS = 1000;
  * Shows one of [laterPages] once they are downloaded.
  *
  * The download fails without a connection, or if a newer version has replaced the file. Browsers do
- * not repeat a failed import, so the document is loaded again as soon as the shop answers.
+ * not retry a failed import, so the document is loaded again as soon as the shop responds.
  */
 export function LaterPage({ name, params }: { name: keyof typeof laterPages; params: object }) {
   const later = useLaterPages();

@@ -19,7 +19,7 @@ type Props = Pick<ComponentProps<typeof AddressFields>, "present" | "recipient">
   pricing: Pricing | undefined;
 };
 
-/** The milliseconds without a change after which the price is asked for. */
+/** The milliseconds without a change after which the price is requested. */
 const DEBOUNCE_MILLIS = 300;
 
 /** The fields of an address. With `pricing`, they also find out what the delivery there costs. */
@@ -38,7 +38,7 @@ export const PricedAddress = ({ pricing, ...start }: Props) => (
 );
 
 /**
- * Asks for one price. A change of the place or the goods replaces this component, so a late answer
+ * Requests one price. A change of the place or the goods replaces this component, so a late response
  * to an earlier question is never shown.
  */
 function Quote({ query, onQuote }: Pick<Pricing, "onQuote"> & { query: Api["DeliveryQuery"] }) {

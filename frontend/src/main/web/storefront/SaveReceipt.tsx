@@ -14,7 +14,7 @@ type Props = {
   none: string;
 };
 
-/** Saves a signed receipt. It is fetched only on a click, because a whole crowd sees this button. */
+/** Saves a signed receipt. It is fetched only on a click, because thousands see this button at once. */
 export function SaveReceipt({ path, stored, label, none }: Props) {
   const { isBusy, problem, run } = useAction();
   const save = async () => {

@@ -6,7 +6,7 @@ const download = createStore<typeof import("./laterPages") | "failed" | undefine
 
 export async function loadLaterPages() {
   try {
-    // The code would ask for its texts only when it has arrived, which is a round trip later.
+    // The code would request its texts only when it has arrived, which is a round trip later.
     const [pages] = await Promise.all([import("./laterPages"), downloadLaterTexts()]);
     download.set(pages);
   } catch (error) {

@@ -34,7 +34,7 @@ export function NewAllocationPage() {
         .map(itemOf)
         .map(({ productId, quantity, price }) => ({ productId, quantity, price })),
       minimumBottles: Number(formValues.minimumBottles),
-      // The time is cut to the minute, so that a repeated request has the same body and keeps its
+      // The time is cut to the minute, so that a retried request has the same body and keeps its
       // idempotency key.
       startsAt: instantOf(startsAt || thisMinute()),
       endsAt: instantOf(endsAt!),

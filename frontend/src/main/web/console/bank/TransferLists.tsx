@@ -299,7 +299,7 @@ async function reopen(id: string) {
   return words.reopened;
 }
 
-/** Says how many transfers were decided, and why the others were left out. */
+/** Shows how many transfers were decided, and why the others were left out. */
 function outcomeOf(
   { transfers }: Api["TransferResults"],
   successText: (values: { count: number }) => string,

@@ -15,7 +15,7 @@ export const dayOf = ({ bookedOn }: { bookedOn: string }) => day(instantOf(`${bo
 
 export const payerOf = ({ payer }: Transfer) => payer || text.bank.noPayer;
 
-/** Says what recording a transfer would do to an order that lacks `missing`. */
+/** Describes what recording a transfer would do to an order that lacks `missing`. */
 export function effectText(effect: Effect, { amount }: Transfer, missing: number) {
   const { effects } = text.bank;
   const difference = { amount: money(Math.abs(amount - missing)) };

@@ -8,7 +8,7 @@ const UNKNOWN = "–";
 
 const names = new Map<string, Promise<string>>();
 
-/** A long list asks for one name after the other, so that it does not use up the user's rate
+/** A long list fetches one name after the other, so that it does not use up the user's rate
  * limit in one burst. */
 let lastRequest: Promise<unknown> = Promise.resolve();
 
@@ -25,7 +25,7 @@ async function load(id: string): Promise<string> {
   } catch (error) {
     if (error instanceof RejectedError && error.problem.status === 404) return text.hasLeft;
     if (!(error instanceof RejectedError || error instanceof UnavailableError)) throw error;
-    // The next page that shows this customer asks again.
+    // The next page that shows this customer retries.
     names.delete(id);
     return UNKNOWN;
   }

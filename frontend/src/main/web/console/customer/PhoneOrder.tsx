@@ -50,7 +50,7 @@ export function PhoneOrder({ customer, onPlaced }: { customer: User; onPlaced: (
     });
   };
   const isShort = lines.some(({ wine, quantity }) => quantity > wine.available);
-  // The storefront has texts for these refusals too, but those address the customer.
+  // The storefront has texts for these rejections too, but those address the customer.
   const rejections: Record<string, string> = words.rejections;
   const rejection = problem && rejections[problem.code];
   return (

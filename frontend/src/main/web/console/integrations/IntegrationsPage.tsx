@@ -5,7 +5,7 @@ import { text } from "../text";
 import { CreatedKey, CreateKey, Keys } from "./Keys";
 import { Webhooks } from "./Webhooks";
 
-/** The other programs that work with the shop. */
+/** The shop's integrations. */
 export function IntegrationsPage() {
   const [created, setCreated] = useState<Api["CreatedApiKey"]>();
   return (

@@ -11,7 +11,7 @@ import { formOf, NewSecret, WebhookFields, WebhookState } from "./WebhookFields"
 
 const words = text.webhooks;
 
-/** Lists the programs that are told what happens in the shop, and adds one. */
+/** Lists the webhook endpoints, and adds one. */
 export function Webhooks() {
   const { data: webhooks, isUnavailable, reload } = useLoaded("/api/webhooks", () => 5_000);
   const [secret, setSecret] = useState("");

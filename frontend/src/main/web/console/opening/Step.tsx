@@ -21,7 +21,7 @@ export const toDo = (finding: string, warning?: Verdict["warning"]): Verdict => 
   warning,
 });
 
-/** The verdict while an answer is outstanding. `useLoaded` asks again until the service answers. */
+/** The verdict while a response is outstanding. `useLoaded` retries until the service responds. */
 export const checking = ({ isUnavailable }: { isUnavailable: boolean }): Verdict => ({
   state: "checking",
   finding: isUnavailable ? text.unavailable : "",

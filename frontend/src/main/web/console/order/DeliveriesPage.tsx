@@ -42,7 +42,7 @@ export function DeliveriesPage() {
   const chosen = open.filter((id) => ticked.includes(id));
   const isAllChosen = open.length > 0 && chosen.length === open.length;
 
-  /** A refused order shows the reason in its row, and does not stop the others. */
+  /** A rejected order shows the reason in its row, and does not stop the others. */
   const record = async (id: string) => {
     try {
       await retryWhenLimited(() => call("POST", apiPath("/api/orders/{id}/delivery", { id })));

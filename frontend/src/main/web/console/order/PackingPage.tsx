@@ -60,7 +60,7 @@ export function PackingPage() {
     setChanged((before) => ({ ...before, [id]: order }));
   };
   /**
-   * Runs an action for one order. If it is refused, the page names the order and continues with the
+   * Runs an action for one order. If it is rejected, the page names the order and continues with the
    * others.
    */
   const attempt = async (id: string, action: () => Promise<unknown>) => {

@@ -85,7 +85,7 @@ export const PaymentsPage = () => (
 
 const BADGES = { REFUNDING: "", REFUNDED: "success", FAILED: "danger" };
 
-/** Online charges of orders that were paid in another way. Most shops never have one. */
+/** Online charges of orders that were paid with another payment method. Most shops never have one. */
 function SecondPayments() {
   const words = text.offline.secondPayments;
   const path = apiPath("/api/payments/second-payments", { size: 20 });

@@ -106,7 +106,7 @@ type HandOverProps = { order: Order; code: string; stores: Store[] | undefined }
 
 function HandOver({ order: found, code, stores }: HandOverProps) {
   const [order, setOrder] = useState(found);
-  // The id stays until the money is recorded, so that a repeated request counts once.
+  // The id stays until the money is recorded, so that a retried request counts once.
   const [entryId] = useState(newId);
   const { id } = order;
   const amount = order.offlinePayment?.missing ?? 0;
@@ -131,7 +131,7 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
       } catch (error) {
         if (!(error instanceof RejectedError)) throw error;
         const present = await get(apiPath("/api/orders/{id}", { id }));
-        // A repeated request is refused if the first one has succeeded and its answer was lost.
+        // A retried request is rejected if the first one has succeeded and its response was lost.
         const hasOwnEntry = present.offlinePayment?.entries?.some((it) => it.id === entryId);
         if (present.status !== "COLLECTED" || !hasOwnEntry) {
           // The amount may have changed since the order was found.

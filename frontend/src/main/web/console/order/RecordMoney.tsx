@@ -93,7 +93,7 @@ export function RecordRefund({ order, onChange }: Props) {
   );
 }
 
-/** Whether the order has lapsed for want of its money, or was refused when it took such money over. */
+/** Whether the order has lapsed for want of its money, or was rejected when it took such money over. */
 const canBeReinstated = ({ status, paymentDueAt, offlinePayment }: Order) =>
   !!offlinePayment &&
   !offlinePayment.reinstatedAs &&
@@ -140,7 +140,7 @@ export function Reinstate({ order, onChange }: Props) {
 type EntryFields = Fields<"amount" | "means" | "acceptDifference">;
 
 function useEntry(kind: Api["MoneyEntry"]["kind"], { order: { id }, onChange }: Props) {
-  // The id stays until the money is recorded, so that a repeated request counts once.
+  // The id stays until the money is recorded, so that a retried request counts once.
   const [entryId, setEntryId] = useState(newId);
   return async ({ amount, means, acceptDifference }: EntryFields) => {
     const body = {

@@ -112,7 +112,7 @@ export function SagaActions({ saga, hasCoupon, reload }: Props) {
 type EffectProps = { action: SagaAction; preview: Preview; hasCoupon: boolean };
 
 /**
- * Shows what an action does to the bottles and the money. The Kafka messages are folded away,
+ * Shows what an action does to the bottles and the money. The Kafka messages are collapsed,
  * because only engineers need them.
  */
 function Effect({ action, preview, hasCoupon }: EffectProps) {

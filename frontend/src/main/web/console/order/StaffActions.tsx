@@ -6,7 +6,7 @@ import { text } from "../text";
 
 const POLL_MILLIS = 5_000;
 
-/** Lists the members of staff and the programs that have changed an order. */
+/** Lists the members of staff and the integrations that have changed an order. */
 export function StaffActions({ id }: { id: string }) {
   const actions = useLoaded(apiPath("/api/orders/{id}/actions", { id }), () => POLL_MILLIS).data;
   if (!actions?.length) return null;

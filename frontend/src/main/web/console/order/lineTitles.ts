@@ -32,7 +32,7 @@ async function load(id: string) {
       titleOf(await retryWhenLimited(() => get(apiPath("/api/products/{id}", { id })))),
     );
   } catch (error) {
-    // The line stays without a title. After an outage, the next page asks again.
+    // The line stays without a title. After an outage, the next page retries.
     if (error instanceof UnavailableError) requests.delete(id);
     else if (!(error instanceof RejectedError)) throw error;
   }

@@ -45,7 +45,7 @@ export function BenchPage({ id }: { id: string }) {
   if (!order || !box) return <main id="main" class="page" aria-busy="true" />;
 
   /**
-   * Runs a step and reloads the order, even after a refusal, so that the page shows its current
+   * Runs a step and reloads the order, even after a rejection, so that the page shows its current
    * state.
    */
   const post = (...step: Step) => void action.run(() => takeStep(id, ...step).finally(reload));

@@ -15,7 +15,7 @@ type Props = {
   isFocused?: boolean;
   /**
    * Called with each code before the field treats it as the code of a packing slip. It returns the
-   * reason if it refuses the code, true if it has used it, and undefined otherwise.
+   * reason if it rejects the code, true if it has used it, and undefined otherwise.
    */
   onCode?: (code: string) => string | true | undefined;
 };

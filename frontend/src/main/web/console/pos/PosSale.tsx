@@ -23,7 +23,7 @@ type Props = {
 
 /** Records a sale at the POS, after it has shown whose bottles the sale takes. */
 export function PosSale({ wine, reload }: Props) {
-  // The reference stays until the sale is answered, so that another attempt cannot count twice.
+  // The reference stays until the sale gets a response, so that another attempt cannot count twice.
   const [reference, setReference] = useState(freshKey);
   const [shown, setPreview] = useState<{ taking: Api["PosSaleSources"]; isChanged: boolean }>();
   const { isBusy, problem, run } = useAction();

@@ -177,7 +177,7 @@ function Remarks({ of: line, isPreview }: { of: Line; isPreview: boolean }) {
   );
 }
 
-/** Says why a wine does not follow the change. */
+/** Shows why a wine does not follow the change. */
 function reasonOf({ outcome, currentPrice }: Line) {
   if (currentPrice === undefined) return words.deleted;
   if (outcome === "PLANNED" || outcome === "APPLIED" || outcome === "UNDONE") return undefined;

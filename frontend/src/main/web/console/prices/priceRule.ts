@@ -11,7 +11,7 @@ const words = text.priceChange;
 export const percentage = (share: number, options: Intl.NumberFormatOptions = {}) =>
   share.toLocaleString(language, { style: "percent", maximumFractionDigits: 2, ...options });
 
-/** Says by how much a rule raises or lowers prices, such as "Raise by 5%". */
+/** Describes by how much a rule raises or lowers prices, such as "Raise by 5%". */
 export function ruleText({ percent, amount = 0, perBottle = true }: Rule) {
   const by = percent
     ? percentage(Math.abs(percent) / 100)

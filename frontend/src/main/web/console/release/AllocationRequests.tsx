@@ -11,7 +11,7 @@ import { text } from "../text";
 import { CustomerLink } from "../customer/CustomerLink";
 
 /**
- * Lists the customers who asked for more bottles. After the sale's end, staff can grant the
+ * Lists the customers who requested more bottles. After the sale's end, staff can grant the
  * allocation requests that are still open.
  */
 export function AllocationRequests({ of, item }: { of: string; item: SaleItem }) {

@@ -12,7 +12,7 @@ type Props = { sale: Sale; ballot: NonNullable<Sale["ballot"]> };
 
 const TIMES = ["startsAt", "entriesUntil", "listClosesAt", "drawAt", "endsAt"] as const;
 
-/** Says what a ballot is waiting for, and offers its list and its result once they are published. */
+/** Shows what a ballot is waiting for, and offers its list and its result once they are published. */
 export function Ballot({ sale, ballot }: Props) {
   const { id } = sale;
   const { stage, entries, beacon, winsMax, listHash } = ballot;

@@ -61,7 +61,7 @@ export const Winners = ({ of }: { of: string }) => (
   />
 );
 
-/** Lists the entries to a release with the answer that each customer got. */
+/** Lists the entries to a release with the result that each customer got. */
 export function Entries({ of }: { of: string }) {
   const [query, change] = useQuery();
   const outcome = query.get("outcome") ?? "";

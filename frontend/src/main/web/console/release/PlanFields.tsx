@@ -22,7 +22,7 @@ const WINDOWS = ["PT10M", "PT30M", "PT3H", "PT12H", "PT24H", "PT48H", "PT72H", "
 
 type Props = { form: PlanForm };
 
-/** The fields of a sale that has not opened. Those that few sales need are folded away. */
+/** The fields of a sale that has not opened. Those that few sales need are collapsed. */
 export function PlanFields({ form }: Props) {
   const isBallot = form.formValues.kind === "BALLOT";
   const hasSeveral = form.formValues.items.length > 1;

@@ -36,7 +36,7 @@ export function ChangePlanPage({ id }: { id: string }) {
   return <Plan key={sale.status === "SCHEDULED"} sale={sale} initial={planValuesOf(sale)} />;
 }
 
-/** A browser cannot point at a wrong field that is folded away. */
+/** A browser cannot point at a wrong field that is collapsed. */
 const unfold = ({ target }: Event) =>
   (target as Element).closest("details")?.toggleAttribute("open", true);
 

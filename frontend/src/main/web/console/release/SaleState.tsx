@@ -10,7 +10,7 @@ const saleBadge = ({ status }: State) =>
     status
   ];
 
-/** Says how a release, a ballot or one of their wines stands. */
+/** Shows how a release, a ballot or one of their wines stands. */
 export function SaleState({ of: it }: { of: State }) {
   const stage = it.status === "CLOSED" || it.status === "PAUSED" ? undefined : it.ballot?.stage;
   const isWaiting = stage === "REVIEW" || stage === "AWAITING_BEACON";

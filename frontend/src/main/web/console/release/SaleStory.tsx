@@ -15,7 +15,7 @@ import { textOf } from "../textOf";
 
 const words = text.story;
 const LENGTH_MAX = 2000;
-/** Messengers ask for this width, and a crowd should not download more. */
+/** Link previews need this width, and more would waste bandwidth in a traffic spike. */
 const SIDE_MAX = 1200;
 
 /** Reads the fields of `StoryFields`. It returns undefined if all are empty. */

@@ -54,7 +54,7 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
   const setting = settingsIn("DELIVERY", delivery);
   const rule = useRef<HTMLParagraphElement>(null);
   const preview = useZonePreview(rule);
-  // The first zone takes over the flat price, so that adding it does not refuse any place yet.
+  // The first zone takes over the flat price, so that adding it does not reject any place yet.
   const addZone = () =>
     add(rows.length > 0 ? { prices: [{}] } : { ...delivery, prices: [{ cost: delivery.cost }] });
   return (

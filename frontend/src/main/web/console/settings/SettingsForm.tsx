@@ -72,7 +72,7 @@ type Props<S extends SectionName> = {
 
 /**
  * The form for one section of the settings. It shows the newest settings until the user edits it.
- * From then on it keeps the version that the user has seen, so that the API can refuse to overwrite
+ * From then on it keeps the version that the user has seen, so that the API can reject to overwrite
  * a later change.
  */
 export function SettingsForm<S extends SectionName>(props: Props<S>) {
@@ -146,7 +146,7 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
   );
 }
 
-/** Names the fields that the API has refused, with advice where the form's own checks give none. */
+/** Names the fields that the API has rejected, with advice where the form's own checks give none. */
 function Rejection({ of: problem, section }: { of: Problem | undefined; section: SectionName }) {
   if (!problem?.errors) return <Failure of={problem} />;
   const sentences = new Set(problem.errors.map(({ field }) => adviceFor(section, field)));

@@ -9,10 +9,10 @@ import { Choice, countryOptions, listOf } from "./controls";
 
 const words = text.settings.zones;
 
-/** The milliseconds without a change after which the API is asked. */
+/** The milliseconds without a change after which the preview is requested. */
 const DEBOUNCE_MILLIS = 300;
 
-/** `fields` are those of the form for which the API has answered. */
+/** `fields` are those of the form for which the API has responded. */
 type Preview = { fields: Fields; response?: Api["ZonesPreview"]; problem?: Problem };
 
 export const placesOf = (fields: Fields, zone: string) => ({
@@ -20,7 +20,7 @@ export const placesOf = (fields: Fields, zone: string) => ({
   postalCodes: listOf(fields[`${zone}.postalCodes`]),
 });
 
-/** Asks the API how it understands the zones in the element's form, again after each edit. */
+/** Requests the API's interpretation of the zones in the element's form, again after each edit. */
 export function useZonePreview(element: RefObject<HTMLElement | null>) {
   const [preview, setPreview] = useState<Preview>({ fields: {} });
   useEffect(() => {
@@ -62,7 +62,7 @@ function nameOf({ fields }: Preview, index: number) {
 export const previewOf = ({ response, fields }: Preview, zone: string) =>
   response?.zones[listOf(fields["zones"]).indexOf(zone)];
 
-/** Says in words which postal codes a zone has, and why it cannot be saved. */
+/** Shows in words which postal codes a zone has, and why it cannot be saved. */
 export function ZoneReading({ zone, preview }: { zone: string; preview: Preview }) {
   const read = previewOf(preview, zone);
   const codes = read?.postalCodes ?? [];

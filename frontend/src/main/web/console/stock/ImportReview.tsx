@@ -11,7 +11,7 @@ import { text } from "../text";
 import { ImportPreview } from "./ImportPreview";
 import { hasOpenPrices, ImportReadings, PriceQuestions, type Answers } from "./ImportReadings";
 
-/** Asks what an import would do. The result has all that is needed to start that same import. */
+/** Requests a dry run of an import. The result has all that is needed to start that same import. */
 export async function previewOf(
   file: ChosenFile,
   options: ParametersOf<"/api/products/imports/preview">,
@@ -58,7 +58,7 @@ export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: 
     onAnswer(all);
     void reading.run(refresh);
   };
-  // The imports are loaded again even if the answer is lost, because this one may have started.
+  // The imports are loaded again even if the response is lost, because this one may have started.
   const start = (event: SubmitEvent) => {
     const { arrival } = fieldsOf<"arrival">(event);
     if (isOutdated) return;

@@ -74,7 +74,7 @@ export const namesIn = (value: string) => value.split(",").flatMap((name) => nam
 
 type Props = { wine: Wine | undefined; terms: Terms | undefined; isNew?: boolean };
 
-/** The fields of a new or existing wine. Fields that most wines do not need are folded away. */
+/** The fields of a new or existing wine. Fields that most wines do not need are collapsed. */
 export function WineFields({ wine, terms, isNew = false }: Props) {
   const { facts } = messages.wine;
   const labels = text.wineImport.fields;
@@ -169,7 +169,7 @@ export function WineFields({ wine, terms, isNew = false }: Props) {
         <MoneyField name="price" label={text.price} initial={wine?.price} required />
         {isNew && <Amount name="initialStock" label={text.initialStock} isRequired />}
       </div>
-      {/* The browser cannot show a validation message for a field that is folded away, so an
+      {/* The browser cannot show a validation message for a field that is collapsed, so an
          invalid field unfolds its section. */}
       <details onInvalidCapture={({ currentTarget }) => (currentTarget.open = true)}>
         <summary>{text.moreWineFields}</summary>

@@ -75,7 +75,7 @@ export function WineList({ search }: { search: WineSearch }) {
   const select = (wines: Wine[]) =>
     setSelected([...selected, ...wines.filter(({ id }) => !ids.includes(id))]);
   const incomplete = selected.filter((it) => missingFoodInformation(it).length > 0).length;
-  // If a request fails, the selection stays. Repeating the change does no harm.
+  // If a request fails, the selection stays. Retrying the change does no harm.
   const apply = (event: SubmitEvent) => {
     const change = CHANGES[fieldsOf<"change">(event).change as keyof typeof CHANGES];
     void run(async () => {

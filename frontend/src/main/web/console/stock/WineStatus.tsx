@@ -4,7 +4,7 @@ import { text } from "../text";
 
 const words = text.listing;
 
-/** Says whether customers see a wine and can order it. */
+/** Shows whether customers see a wine and can order it. */
 export const WineStatus = ({ of: { status, forSale, featured } }: { of: Wine }) => (
   <span class={forSale ? "badge success" : "badge"}>
     {status === "PUBLISHED" && !forSale ? messages.shelf.offSale : words.statuses[status]}

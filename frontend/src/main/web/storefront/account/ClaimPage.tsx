@@ -98,7 +98,7 @@ function Claim({ token }: { token: string }) {
 }
 
 /**
- * Runs a sign-up. If it is refused because the email address has an imported account, this asks the
+ * Runs a sign-up. If it is rejected because the email address has an imported account, this asks the
  * shop to email the link for claiming that account.
  */
 export async function signUpOrClaim(email: string, signUp: () => Promise<unknown>) {

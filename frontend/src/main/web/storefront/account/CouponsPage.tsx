@@ -30,7 +30,7 @@ export function CouponsPage() {
   const coupons = useLoaded(apiPath("/api/coupons", { size: 100 }));
   const campaigns = useLoaded(apiPath("/api/coupon-campaigns", { size: 100 }), undefined, true);
   const [claimed, setClaimed] = useState<Coupon[]>([]);
-  /** The last claim for each campaign. Its coupon may be pushed before its answer has come. */
+  /** The last claim for each campaign. Its coupon may be pushed before its response has come. */
   const claims = useRef(new Map<string, Promise<Claim>>()).current;
   useChanges(async (change) => {
     if (change && change.type !== "coupon") return;

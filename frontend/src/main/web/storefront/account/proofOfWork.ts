@@ -4,7 +4,7 @@ import { sha256 } from "../../common/sha256";
 /** The browser computes this many hashes at a time, and draws the page in between. */
 const AT_ONCE = 1_000;
 
-/** Sends a request, and once more with a proof of work if the shop asks for one. */
+/** Sends a request, and once more with a proof of work if the shop requires one. */
 export async function withProofOfWork(send: (proof?: string) => Promise<unknown>) {
   try {
     await send();

@@ -8,7 +8,7 @@ const NOTICE_AFTER = 2_000;
 const RETRY_TIMEOUT = 120_000;
 const PAUSE_SECONDS_MAX = 5;
 
-/** `LOGIN_LOCKED` has the status 429 too, but is an answer for the customer to read. */
+/** `LOGIN_LOCKED` has the status 429 too, but is final, and is shown to the customer. */
 const isTemporary = (error: unknown): error is UnavailableError | RejectedError =>
   error instanceof UnavailableError ||
   (error instanceof RejectedError &&
@@ -16,12 +16,12 @@ const isTemporary = (error: unknown): error is UnavailableError | RejectedError 
 
 const isLimited = (error: unknown): error is RejectedError => isRejection(error, "TOO_MANY_REQUESTS");
 
-/** Sends the requests of a login or a form with a password, which wait for their turn at the gateway. */
+/** Sends the requests of a login or a form with a password, and retries them while the gateway is overloaded. */
 export function useAuthRetry() {
   const isOpen = useRef(true);
   useEffect(() => () => void (isOpen.current = false), []);
 
-  /** Repeats a request that the shop could not take, until the customer leaves the form. */
+  /** Retries a request that the shop could not accept, until the customer leaves the form. */
   async function withRetry<T>(send: () => Promise<T>, isRetryable = isTemporary): Promise<T> {
     const deadline = Date.now() + RETRY_TIMEOUT;
     for (let attempt = 1; ; attempt++) {
@@ -29,7 +29,7 @@ export function useAuthRetry() {
         return await send();
       } catch (error) {
         if (!isRetryable(error) || Date.now() >= deadline) throw error;
-        // The shop has answered, so the page shows [RetryNotice] instead of an outage.
+        // The shop has responded, so the page shows [RetryNotice] instead of an outage.
         if (error.retryAfter) outage.set(false);
         const seconds = Math.max(Math.min(attempt, PAUSE_SECONDS_MAX), error.retryAfter ?? 0);
         await new Promise((resolve) => setTimeout(resolve, 1000 * (seconds + Math.random())));
@@ -39,7 +39,7 @@ export function useAuthRetry() {
   }
 
   /**
-   * Like [withRetry], for a request that spends a proof or a link. It is repeated only after the rate
+   * Like [withRetry], for a request that spends a proof or a link. It is retried only after the rate
    * limit, because after a timeout or a 503 it may have taken effect.
    */
   const withRateLimitRetry = <T,>(send: () => Promise<T>) => withRetry(send, isLimited);
@@ -47,7 +47,7 @@ export function useAuthRetry() {
   /** Logs in, and stays on the page. */
   async function openSession(credentials: Api["Credentials"]) {
     const send = () => call("POST", "/api/session", { body: credentials });
-    // A repeated two-factor code may be spent or expired, and would count as a wrong one.
+    // A retried two-factor code may be spent or expired, and would count as a wrong one.
     await (credentials.code ? send() : withRetry(send));
   }
 

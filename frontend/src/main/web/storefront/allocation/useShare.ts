@@ -5,7 +5,7 @@ import { go } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 
-/** The two answers to an allocation: ordering from it, which opens the order, and declining it. */
+/** The two actions on an allocation: ordering from it, which opens the order, and declining it. */
 export function useShare(id: string, reload: () => Promise<void>) {
   const { isBusy, problem, run } = useAction();
   const path = apiPath("/api/sales/{id}/entries", { id });

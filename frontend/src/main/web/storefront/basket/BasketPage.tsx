@@ -37,7 +37,7 @@ export function BasketPage() {
 function OpenBasket({ lines }: { lines: BasketLine[] }) {
   const isClosed = holidays.use()?.closed;
   const [rejections, setRejections] = useState(0);
-  // The new key after a refusal makes each line load its stock again.
+  // The new key after a rejection makes each line load its stock again.
   const list = <BasketLines key={rejections} lines={lines} />;
   return isClosed ? (
     <>

@@ -29,7 +29,7 @@ const text = orderTexts.checkout;
 
 type Props = {
   basket: BasketLine[];
-  /** Is called when the saga has refused an order, because the stock has probably changed. */
+  /** Is called when the saga has rejected an order, because the stock has probably changed. */
   onRejected: () => void;
   /** The list of the wines. */
   children: ComponentChildren;
@@ -116,7 +116,7 @@ export function Checkout({ basket, onRejected, children }: Props) {
   const isOffline = !!method.chosen && method.chosen !== "PROVIDER";
   return (
     <>
-      {/* The order is fixed at the click, so nothing may change its total until it is answered. */}
+      {/* The order is fixed at the click, so nothing may change its total until the response. */}
       <div class="stack wider" inert={isBusy}>
         {children}
         {start.isLoaded ? (

@@ -11,7 +11,7 @@ import { quantityIn, setBasketOrder } from "./basketOrder";
 /** Everything that the button of the checkout stands for. */
 export type Purchase = { order: NewOrder; plan: PaymentPlan };
 
-/** For this many milliseconds after the click, a reload goes on with an unanswered purchase. */
+/** For this many milliseconds after the click, a reload resumes a purchase that got no response. */
 const RESUMES_WITHIN = 60_000;
 
 /** The address to which the age check returns once it is passed. */
@@ -26,7 +26,7 @@ const save = (purchase: Purchase, until: number) =>
  * Places the order and opens its page, which starts the payment (see `usePaymentPlan`). That page
  * replaces the basket in the history, so the back button leads from the provider to the order.
  *
- * @returns the order if the saga has refused it
+ * @returns the order if the saga has rejected it
  */
 export async function buy(purchase: Purchase): Promise<Order | undefined> {
   save(purchase, Date.now() + RESUMES_WITHIN);

@@ -7,14 +7,14 @@ const isSettled = ({ data, problem }: Loaded<unknown>) => !!(data ?? problem);
 
 /**
  * Loads what the shop offers, and what the customer's recent orders say about the next one. If a
- * request is refused, the checkout goes without its answer, and the order's page asks for the rest.
+ * request is rejected, the checkout goes without its response, and the order's page prompts for the rest.
  */
 export function useCheckoutStart() {
   // An account that the checkout creates has nothing to load.
   const [isUser] = useState(isLoggedIn);
   const options = useLoaded("/api/checkout");
   const saved = useSavedChoices(isUser);
-  // The fields find these answers in the cache, so they are complete when the button appears.
+  // The fields find these responses in the cache, so they are complete when the button appears.
   const offered = useLoaded("/api/fulfilment");
   const rules = useLoaded("/api/addresses/rules");
   const addresses = useLoaded(isUser ? "/api/addresses" : undefined);

@@ -116,7 +116,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   );
 }
 
-/** What the customer has asked for of one wine and, after the draw, their place and their win. */
+/** What the customer has requested of one wine and, after the draw, their place and their win. */
 function Lot({ item, entry }: { item: OfferItem; entry: Entry | undefined }) {
   const units = (count: number) => ({ units: messages.units({ count, pack: item.wine.packSize }) });
   const { quantity, place, won, lost, orderId } =

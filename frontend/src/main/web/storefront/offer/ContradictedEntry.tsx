@@ -4,7 +4,7 @@ import { storeFirstReceipt, storeReceipt, storedReceipt } from "../storedReceipt
 import { LotReceipt } from "../release/InLottery";
 import { claimsOf } from "../release/signedClaims";
 
-/** The shop signs an entry anew for each answer, so only the claims can be compared. */
+/** The shop signs an entry anew for each response, so only the claims can be compared. */
 function entryIn(receipt: string | undefined) {
   const claims = receipt && claimsOf(receipt);
   return claims && JSON.stringify([claims.items, claims.acceptsFewer]);

@@ -81,7 +81,7 @@ export const OnWaitlists = (props: Props) => (
   </>
 );
 
-/** Says for each wine how much of it the customer has, and where they stand on its waitlist. */
+/** Shows for each wine how much of it the customer has, and where they stand on its waitlist. */
 function Places({
   sale,
   items,

@@ -55,7 +55,7 @@ export function useBoxChoice(isPossible: boolean) {
 /**
  * Offers to add an unpaid order to a paid one that is not packed yet.
  *
- * @param isFolded whether the offer starts folded away. It does on the page of a release, so that a
+ * @param isFolded whether the offer starts collapsed. It does on the page of a release, so that a
  *   thousand winners do not load their orders at the same moment.
  */
 export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: boolean }) {

@@ -7,10 +7,10 @@ import { orderTexts } from "../../messages/later";
 import { LostTerms } from "./ReduceLineButton";
 
 /**
- * Says what cancelling a whole paid order refunds. An order that was added to a box needs a quote,
+ * Shows what cancelling a whole paid order refunds. An order that was added to a box needs a quote,
  * because the rest of the box may lose its free delivery.
  *
- * @param onReady is told whether the refund is shown
+ * @param onReady receives whether the refund is shown
  */
 export function CancellationRefund({
   order,

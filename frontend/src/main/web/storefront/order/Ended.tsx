@@ -8,7 +8,7 @@ import { StatusPanel } from "../StatusPanel";
 import { basket } from "../basket/basket";
 
 /**
- * Says what has become of the money of an ended order. It was never asked for, was only authorised,
+ * Shows what has become of the money of an ended order. It was never charged, was only authorised,
  * is being returned, or has been returned. Some providers charge when they authorise.
  */
 function moneyOf(codes: TimelineEntry["code"][]) {

@@ -52,7 +52,7 @@ function ChooseButton({
   const { isBusy, problem, run } = useAction();
   const { total } = choices;
   const isUnconfirmed = user.use()?.emailConfirmed === false && !order.offlinePayment;
-  // The order is also loaded after a refusal, because its total may have risen.
+  // The order is also loaded after a rejection, because its total may have risen.
   const choose = () =>
     run(() =>
       choices.submit((chosen) =>

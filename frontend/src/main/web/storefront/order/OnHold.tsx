@@ -4,7 +4,7 @@ import { StatusPanel } from "../StatusPanel";
 import { CancelButton } from "./CancelButton";
 import type { OrderProps } from "./OrderProps";
 
-/** Says why a paid order is not given out. */
+/** Shows why a paid order is on hold. */
 export function OnHold({ order, reload }: OrderProps) {
   const { title, detail } = orderTexts.holds[order.hold!];
   return (

@@ -17,7 +17,7 @@ import { useBasketSettlement } from "../basket/basketOrder";
 
 /**
  * An order with its status, its lines and its timeline. A customer who returns from the payment
- * provider pays first, because the answer to the payment contains the order.
+ * provider pays first, because the response to the payment contains the order.
  */
 export function OrderPage({ id }: { id: string }) {
   const payment = usePayment(id);
@@ -37,7 +37,7 @@ function LiveOrder({ id, payment }: { id: string; payment: Payment }) {
   return <OrderDetails order={loaded.data} reload={loaded.reload} payment={payment} />;
 }
 
-/** Names money that the shop has to give back, that a new order got, or that is missing after a correction. */
+/** Names money that the shop has to refund, that a new order got, or that is missing after a correction. */
 function Balance({ order: { status, offlinePayment } }: Pick<OrderProps, "order">) {
   const { surplus = 0, missing = 0, reinstatedAs } = offlinePayment ?? {};
   const text = orderTexts.methods;

@@ -12,7 +12,7 @@ import { storeCheckoutNote } from "./checkoutNote";
  */
 const ATTEMPTS = 6;
 
-/** No money moves yet, so the request can be repeated if the provider is too busy. */
+/** No money moves yet, so the request can be retried if the provider is too busy. */
 export const startSession = ({ id }: Pick<Order, "id">, chosen: Api["Start"] = {}) =>
   retryWhileUnavailable(async () => {
     try {

@@ -3,7 +3,7 @@ import { postOnce } from "../../common/postOnce";
 import { shop } from "../../common/shop";
 
 /**
- * Asks the API to wait for the saga's decision. That usually comes at once, so the customer is
+ * Makes the API wait for the saga's decision. That usually comes at once, so the customer is
  * spared a page that only says "pending".
  */
 const WAIT_FOR_OUTCOME = { Prefer: "wait=3" };

@@ -22,7 +22,7 @@ export type Payment = {
 
 /**
  * Completes the payment when the customer returns from the payment page. The payment key stays in
- * the address until there is an answer, so that a reload continues the same payment and never
+ * the address until there is a response, so that a reload continues the same payment and never
  * charges twice.
  *
  * @returns undefined while the payment is being sent

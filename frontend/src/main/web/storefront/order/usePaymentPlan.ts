@@ -49,7 +49,7 @@ export function usePaymentPlan({ order, reload }: OrderProps) {
 }
 
 /**
- * Each step can be repeated, so a reload begins again with the first one.
+ * Each step can be retried, so a reload begins again with the first one.
  *
  * @returns the session at the payment provider, if the customer is to go there
  */

@@ -160,7 +160,7 @@ async function ownReceipt(id: string) {
   );
 }
 
-/** Streams a public file. It has no time limit, and no token that tells the shop who is asking. */
+/** Streams a public file. It has no time limit, and no token that tells the shop who is downloading. */
 async function* download(path: string) {
   const { ok, body } = await fetch(path, { credentials: "omit" });
   if (!ok) throw new UnavailableError();

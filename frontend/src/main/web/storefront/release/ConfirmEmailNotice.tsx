@@ -5,7 +5,7 @@ import { user, remember } from "../../common/user";
 import { ResendLink } from "../../common/ResendLink";
 import { useLoaded } from "../../common/useLoaded";
 
-/** Warns a customer whose entry would be refused for an unconfirmed email address. */
+/** Warns a customer whose entry would be rejected for an unconfirmed email address. */
 export function ConfirmEmailNotice({ sale }: { sale: Sale }) {
   const isNeeded = user.use()?.emailConfirmed === false && sale.status !== "CLOSED";
   // The stored profile is stale if the customer has confirmed on another device.

@@ -22,7 +22,7 @@ export function ReceiptCheck({ sale }: { sale: Sale }) {
   const { isBusy, problem, run } = useAction();
   const text = releaseTexts.receipt;
 
-  // The receipt is fetched only on a click, because a whole crowd sees the release close.
+  // The receipt is fetched only on a click, because thousands see the release close.
   const fill = () =>
     void filling.run(async () => {
       const receipt = await ownReceipt(sale.id);

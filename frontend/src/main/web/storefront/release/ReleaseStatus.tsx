@@ -64,7 +64,7 @@ function Status({
   const delivery = useDeliveryCost(price);
   const total = price + delivery.cost;
   const text = messages.release;
-  // An entry is often refused as sold out before the release's new status arrives. The page then
+  // An entry is often rejected as sold out before the release's new status arrives. The page then
   // treats the release as sold out until the next status arrives.
   const [rejectedAt, requestedAll] = useMemo(
     () => [sale, quantity > 1 && !acceptsFewer] as const,

@@ -102,7 +102,7 @@ export function useEntry(
       if (change?.status === "WAITLISTED" && change.position) {
         setEntered({ outcome: "WAITLISTED", position: change.position });
       } else if (change?.status === "LEFT" && entry?.outcome === "WAITLISTED" && !wantsMore) {
-        // The whole waitlist leaves when the release closes, and there is no entry to ask for.
+        // The whole waitlist leaves when the release closes, and there is no entry to fetch.
         setEntered(null);
       } else {
         void run(find);

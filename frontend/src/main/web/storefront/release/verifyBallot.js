@@ -58,7 +58,7 @@ const BATCH = 2000;
  * @property {Sale & { ballot: BallotView }} sale
  * @property {Sighting} seen
  * @property {string[]} receipts of a lot or of the list
- * @property {() => Promise<string | undefined>} [findReceipt] is asked if none of them is of a lot
+ * @property {() => Promise<string | undefined>} [findReceipt] is called if none of them is of a lot
  * @property {JsonWebKey[]} keys
  * @property {Pieces} list
  * @property {Pieces | undefined} result absent before the draw
@@ -448,7 +448,7 @@ async function draw(evidence, lots, { items, winsMax = Infinity }, seed, advance
 }
 
 /**
- * Returns the lots that ask for an item, in the order of their places.
+ * Returns the lots that request an item, in the order of their places.
  * @param {Evidence} evidence
  * @param {Lot[]} lots
  * @param {number} item

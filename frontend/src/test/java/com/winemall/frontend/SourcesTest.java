@@ -38,7 +38,7 @@ class SourcesTest {
         }
     }
 
-    /// The file is in git, so that the pages are built without npm, too.
+    /// The file is in git, so that the frontend is built without npm, too.
     @Test
     @Tag("slow")
     void the_types_of_the_api_are_those_of_the_openapi_document() throws Exception {

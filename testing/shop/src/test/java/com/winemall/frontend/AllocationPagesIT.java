@@ -194,7 +194,7 @@ class AllocationPagesIT extends ShoppingTest {
                 "**" + allocation.path() + "/allocations",
                 route -> {
                     if (route.request().method().equals("PUT")) {
-                        // A list that is too large would be refused before its rows are read.
+                        // A list that is too large would be rejected before its rows are read.
                         assertThat(forward(route).text()).contains("\"row\":1,");
                     }
                     answer(route, saved);

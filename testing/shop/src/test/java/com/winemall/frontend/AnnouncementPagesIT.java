@@ -57,7 +57,7 @@ class AnnouncementPagesIT extends ConsoleTest {
         button("Next: preview email").click();
         var email = page.frameLocator(".email-preview");
         assertThat(email.locator("body")).containsText("Sixty bottles.");
-        // The policy of the pages would block the inline styles of the email.
+        // The frontend's security policy would block the inline styles of the email.
         assertThat(email.locator("body")).hasCSS("margin-top", "0px");
         assertThat(email.locator("img")).not().hasJSProperty("naturalWidth", 0);
         var test = openAction(page, "Email yourself a test");

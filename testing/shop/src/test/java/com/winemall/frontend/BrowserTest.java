@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A test of the pages, in a browser and on the real shop. It fails if a page sends a request that
+/// A test of the frontend, in a browser and on the real shop. It fails if a page sends a request that
 /// `docs/reference/openapi.yaml` does not describe.
 @ShopTest
 @ExtendWith(Chromium.class)
@@ -72,7 +72,7 @@ abstract class BrowserTest {
     }
 
     /// Gives the browser the access token and the stored values of a login, and ends on an empty
-    /// document. The pages are in English unless the test has chosen another language.
+    /// document. The frontend is in English unless the test has chosen another language.
     ///
     /// The browser gets no refresh token, so a test calls [#refreshAccessToken] after it has
     /// advanced the clock by minutes.
@@ -113,7 +113,7 @@ abstract class BrowserTest {
     /// refresh its login.
     void logInWithForm(Login login) {
         open("/login");
-        // Without a choice, the pages would change to the language of the account.
+        // Without a choice, the frontend would change to the language of the account.
         page.evaluate("localStorage.setItem('language', 'en')");
         page.getByLabel("Email address").fill(login.email());
         page.getByLabel("Password").fill(login.password());
@@ -186,12 +186,12 @@ abstract class BrowserTest {
         return order;
     }
 
-    /// The shop refuses a number that a parcel of another customer has.
+    /// The shop rejects a number that a parcel of another customer has.
     static String newTrackingNumber() {
         return Long.toString(new Random().nextLong(600_000_000_000L, 700_000_000_000L));
     }
 
-    /// Returns the number by which pages and emails name an order.
+    /// Returns the number by which the frontend and emails name an order.
     static String numberOf(Order order) {
         var digits = order.id().substring(order.id().length() - 8).toUpperCase(Locale.ROOT);
         return digits.substring(0, 4) + " " + digits.substring(4);

@@ -82,7 +82,7 @@ class CheckoutPagesIT extends ShoppingTest {
         assertThat(page.getByLabel("old enough to buy alcohol")).isFocused();
         orderAndPay("506,000 won");
 
-        // The account exists when the order is refused, and nothing has to be typed again.
+        // The account exists when the order is rejected, and nothing has to be typed again.
         assertThat(field("Phone")).isFocused();
         assertThat(link("Kim Seoyeon")).isVisible();
         field("Phone").fill("010-1234-5678");
@@ -198,7 +198,7 @@ class CheckoutPagesIT extends ShoppingTest {
         giveCoupon(customer, 100_000);
         open(addWine(7));
         checkOut();
-        // The shop gets the order, which spends the coupon, and its answer never reaches the page.
+        // The shop gets the order, which spends the coupon, and its response never reaches the page.
         List<Route> sent = new ArrayList<>();
         page.route(
                 "**/api/orders",

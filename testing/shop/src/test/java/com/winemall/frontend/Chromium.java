@@ -53,7 +53,7 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
                     "--disable-sync",
                     "--no-first-run");
 
-    /// The browser reports each failed request as an error. Pages cannot prevent that.
+    /// The browser reports each failed request as an error. The frontend cannot prevent that.
     private static final Pattern REFUSALS =
             Pattern.compile("Failed to load resource: (net::|.* status of (4\\d\\d|503)).*");
 

@@ -44,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("slow")
 class ConsoleIT extends ConsoleTest {
 
-    /// [#fillThePages] adds the pages that need an id, and [#showTrouble] those that show faults.
+    /// [#fillThePages] adds the pages that need an id, and [#showTrouble] those that show incidents.
     private static final List<String> PAGES =
             List.of(
                     "/console/customers",
@@ -111,7 +111,7 @@ class ConsoleIT extends ConsoleTest {
         logInAfresh();
 
         var faults = Accessibility.faults(page, address, paths, language, scheme);
-        // These come last, because the browser caches nothing once a test answers its requests.
+        // These come last, because the browser caches nothing once a test stubs its requests.
         var faultsInTrouble = Accessibility.faults(page, address, showTrouble(), language, scheme);
 
         assertThat(faults).isEmpty();
@@ -174,7 +174,7 @@ class ConsoleIT extends ConsoleTest {
         return Stream.concat(withIds, PAGES.stream()).toList();
     }
 
-    /// Returns the paths of the pages that show faults of the system, and gives them such faults.
+    /// Returns the paths of the pages that show incidents, and stubs such incidents.
     private List<String> showTrouble() {
         var faults = new SystemFaults(this);
         var stuck = faults.stuckOrder(shop.newShopper(), addWineWithLongTitle(0));
@@ -621,7 +621,7 @@ class ConsoleIT extends ConsoleTest {
         button("Set as main photo").click();
         assertThat(photo).hasAttribute("src", second);
 
-        // The shop refuses bodies of more than 256 KB, so the page converts each file.
+        // The shop rejects bodies of more than 256 KB, so the page converts each file.
         assertThat(List.of(first, second))
                 .map(path -> page.request().get(address + path).body())
                 .allSatisfy(sent -> assertThat(sent).startsWith(0xFF, 0xD8));

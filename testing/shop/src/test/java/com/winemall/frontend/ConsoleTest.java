@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A test of the console. It fails if a page asks for more than the role of its reader allows.
+/// A test of the console. It fails if a page requests more than the role of its reader allows.
 ///
 /// Once a test has advanced the clock, administrators see a notice above each page that the clock
 /// of PostgreSQL differs. So these tests look for their own notices within `main`.
@@ -79,7 +79,7 @@ abstract class ConsoleTest extends BrowserTest {
 
     @AfterEach
     void no_page_asked_for_more_than_its_reader_may_do() {
-        // A route cannot fetch its answer while the browser closes.
+        // A route cannot fetch its response while the browser closes.
         page.unrouteAll();
         assertThat(forbidden).isEmpty();
     }
@@ -215,7 +215,7 @@ abstract class ConsoleTest extends BrowserTest {
                 .toList();
     }
 
-    /// Changes the shop's answers on their way to the page, for a state that the tests cannot
+    /// Changes the shop's responses on their way to the page, for a state that the tests cannot
     /// cause.
     ///
     /// @param path a regular expression for the whole path and query
@@ -233,7 +233,7 @@ abstract class ConsoleTest extends BrowserTest {
                 });
     }
 
-    /// Answers requests in place of the shop.
+    /// Stubs the shop's response to requests.
     ///
     /// @param path a regular expression for the whole path and query
     void answer(String path, Supplier<?> body) {
@@ -257,12 +257,12 @@ abstract class ConsoleTest extends BrowserTest {
                 });
     }
 
-    /// Lets the page's lists ask the shop again now. It needs `page.clock().install()`.
+    /// Makes the page's lists poll now. It needs `page.clock().install()`.
     void skipToNextPoll() {
         page.clock().fastForward(7_000);
     }
 
-    /// Presses a button, and returns the answer to the change that it sends.
+    /// Presses a button, and returns the response to the change that it sends.
     Response send(Locator button) {
         return page.waitForResponse(it -> !it.request().method().equals("GET"), button::click);
     }

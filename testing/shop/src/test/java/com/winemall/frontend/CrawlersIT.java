@@ -294,7 +294,7 @@ class CrawlersIT {
         return merchant.read(wine.path()).get("photo").asString();
     }
 
-    /// On a busy machine the first call of a service may take longer than a page waits.
+    /// On a busy machine the first request to a service may take longer than a page waits.
     private String described(String path) {
         return await().atMost(Duration.ofSeconds(30))
                 .until(() -> get(path, BodyHandlers.ofString()).body(), PRODUCT.asPredicate());

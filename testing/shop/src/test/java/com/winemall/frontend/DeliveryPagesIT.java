@@ -203,7 +203,7 @@ class DeliveryPagesIT extends ShoppingTest {
     @Test
     void the_customer_changes_the_address_until_the_order_is_packed() {
         var order = paid();
-        // The page does not hear that the order is packed.
+        // The page is not notified that the order is packed.
         page.routeWebSocket("**/live", _ -> {});
         visit(pageOf(order));
         page.getByText("Change address").click();

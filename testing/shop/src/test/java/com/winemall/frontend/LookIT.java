@@ -48,7 +48,7 @@ class LookIT {
         look = chooseLook(shop);
     }
 
-    /// Returns the shop as its pages know it, with the paths of its `logo` and its `picture`.
+    /// Returns the shop as the frontend knows it, with the paths of its `logo` and its `picture`.
     static JsonNode chooseLook(Shop shop) throws Exception {
         shop.merchant().changeSettings("merchant", seller -> seller.put("name", "Léon SARL"));
         var logo = upload(shop, 64);

@@ -91,7 +91,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         assertThat(button("Pay 450,000 won")).isVisible();
     }
 
-    /// The tests' shop sells in won, so the browser adds what a shop in euros would answer.
+    /// The tests' shop sells in won, so the browser adds what a shop in euros would return.
     @Test
     void the_payment_qr_code_follows_the_amount_that_is_left() {
         var order = unpaid("TRANSFER");
@@ -136,7 +136,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     void customer_and_staff_are_told_that_a_longer_hold_needs_a_confirmed_address() {
         var login = signUp(shop);
         var order = unpaidOrder(shop.shopper(login.email(), login.password()));
-        // The page refreshes its token after the refusal, which needs a refresh token.
+        // The page refreshes its token after the rejection, which needs a refresh token.
         logInWithForm(login);
         open(order);
 

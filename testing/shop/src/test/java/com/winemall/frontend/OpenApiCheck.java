@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// Compares the requests of the pages with `docs/reference/openapi.yaml`. The services' answers
+/// Compares the frontend's requests with `docs/reference/openapi.yaml`. The services' responses
 /// need no check here, because that document is generated from them.
 final class OpenApiCheck {
 
@@ -62,7 +62,7 @@ final class OpenApiCheck {
         return taken;
     }
 
-    /// Checks a request that a browser has sent. Only calls of the shop's API count.
+    /// Checks a request that a browser has sent. Only requests to the shop's API count.
     void check(Request request) {
         var url = UriComponentsBuilder.fromUriString(request.url()).build();
         var path = Objects.requireNonNullElse(url.getPath(), "");

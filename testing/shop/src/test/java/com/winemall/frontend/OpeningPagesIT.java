@@ -95,7 +95,7 @@ class OpeningPagesIT extends ConsoleTest {
         assertThat(page.locator("html")).hasAttribute("lang", "ko");
     }
 
-    /// The tests share the administrator, and a choice cannot be taken back. So the answer says
+    /// The tests share the administrator, and a choice cannot be reverted. So the response says
     /// whether there was one.
     private void signInWithKoreanAccount(boolean isDefault) {
         assertThat(languageOfAccount()).isEqualTo("ko");

@@ -29,7 +29,7 @@ import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// How the files of the pages are served. [StorefrontIT] tests the pages themselves.
+/// How the frontend's files are served. [StorefrontIT] tests the pages themselves.
 @ShopTest
 class PageRoutesIT {
 
@@ -112,7 +112,7 @@ class PageRoutesIT {
         assertThat(get("/local-bar.js", "Accept", "text/html").statusCode()).isEqualTo(404);
     }
 
-    /// A first visit may take 60 kB. The document, the answers of the API and all headers take the
+    /// A first visit may take 60 kB. The document, the responses of the API and all headers take the
     /// rest.
     @ParameterizedTest
     @CsvSource({"'ko-KR,en;q=0.8', ko, en", "'de,ko;q=0.5', en, ko", "fr, fr, en"})
@@ -168,7 +168,7 @@ class PageRoutesIT {
 
         var answers = pages.stream().map(page -> page.join().body()).distinct().toList();
 
-        // Each answer of the service differs, because it has the time in `now`.
+        // Each response of the service differs, because it has the time in `now`.
         assertThat(answers)
                 .hasSizeBetween(1, 30)
                 .allMatch(it -> it.contains("\"remaining\":43") && it.contains("\"now\":"));

@@ -15,7 +15,7 @@ class PasskeyPagesIT extends ShoppingTest {
     @Test
     void a_user_takes_the_offer_signs_in_with_the_passkey_and_removes_it() {
         var user = shop.newShopper().login();
-        // Without a choice, the pages would change to the language of the account.
+        // Without a choice, the frontend would change to the language of the account.
         page.addInitScript("localStorage.setItem('language', 'en')");
         Chromium.addAuthenticator(page);
         open("/login?then=/orders");

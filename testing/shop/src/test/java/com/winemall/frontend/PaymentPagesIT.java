@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /// Paying with the providers' scripts, and what customers and staff read when money does not go its
-/// usual way. The scripts are stand-ins that refuse what the providers' documentation says they
-/// refuse; `SourcesTest` checks the calls against the providers' types.
+/// usual way. The scripts are stand-ins that reject what the providers' documentation says they
+/// reject; `SourcesTest` checks the calls against the providers' types.
 @Tag("slow")
 class PaymentPagesIT extends ShoppingTest {
 

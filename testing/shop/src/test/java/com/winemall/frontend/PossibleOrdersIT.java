@@ -83,7 +83,7 @@ class PossibleOrdersIT extends ShoppingTest {
         orders.forEach((id, possible) -> {
             var order = possible.order();
             go("/orders/" + id, id);
-            // In a rush the saga starts later, so the page asks for no timeline.
+            // Under load the saga starts later, so the page requests no timeline.
             boolean isInRush = order.containsKey("saleId") && "PENDING".equals(order.get("status"));
             assertThat(page.locator(".timeline li").nth(isInRush ? 0 : 3)).isVisible();
             assertThat(page.locator(".status-panel > h2")).not().isEmpty();
@@ -170,7 +170,7 @@ class PossibleOrdersIT extends ShoppingTest {
         answer(route, Map.of("content", listed.stream().map(row).toList(), "page", paging));
     }
 
-    /// With every kind of entry that the pages tell apart, so that each meets each order.
+    /// With every kind of entry that the frontend distinguishes, so that each meets each order.
     private static List<Map<String, Object>> timeline(@Nullable Object reason) {
         List<Map<String, Object>> entries = new ArrayList<>();
         for (var code :

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The pages of a login at a provider. The local mall has no such provider, so the browser gets
-/// made-up answers to the calls that concern one, and the session of a real customer.
+/// stubbed responses to the requests that concern one, and the session of a real customer.
 @Tag("slow")
 class ProviderPagesIT extends ShoppingTest {
 
@@ -21,7 +21,7 @@ class ProviderPagesIT extends ShoppingTest {
     private static final List<Map<String, String>> PROVIDERS =
             List.of(Map.of("id", "kakao", "name", "Kakao", "nameKo", "카카오"));
 
-    /// The path and the body of each call that has ended with a made-up answer.
+    /// The path and the body of each request that got a stubbed response.
     private final List<String> requests = new ArrayList<>();
 
     private Login user;

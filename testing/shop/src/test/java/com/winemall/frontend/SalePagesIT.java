@@ -57,7 +57,7 @@ class SalePagesIT extends ConsoleTest {
         assertThat(page.locator(".story")).hasText("A <steep> hill.");
         assertThat(meta("og:description")).endsWith(" · 가파른 언덕.");
         assertThat(meta("og:image")).isEqualTo(address + picture.getAttribute("src"));
-        // This answer is pushed to all open pages.
+        // This response is pushed to all open pages.
         assertThat(release.toString()).doesNotContain("hill");
     }
 

@@ -50,7 +50,7 @@ abstract class ShoppingTest extends BrowserTest {
 
     @AfterEach
     void no_page_asked_for_more_than_its_reader_may_do() {
-        // A route cannot fetch its answer while the browser closes.
+        // A route cannot fetch its response while the browser closes.
         page.unrouteAll();
         assertThat(forbidden).isEmpty();
     }
@@ -143,7 +143,7 @@ abstract class ShoppingTest extends BrowserTest {
         return merchant.planSale(addWine(60), 60, shop.now().plus(startsIn), more);
     }
 
-    /// Leaves delivery as the only way to get wine.
+    /// Leaves delivery as the only fulfilment type.
     void closeTheStores() {
         merchant.changeSettings("pickup", pickup -> pickup.put("offered", false));
     }
@@ -151,8 +151,8 @@ abstract class ShoppingTest extends BrowserTest {
     /// Lets the same time pass for the shop and for the open page, whose timers then run. The test
     /// has to call `page.clock().install()` before it opens the page.
     ///
-    /// The page takes the shop's time from each answer, so an answer between the two steps would
-    /// let the time pass twice. [#openAndConnect] waits for the last answer to a page that opens.
+    /// The page takes the shop's time from each response, so a response between the two steps would
+    /// let the time pass twice. [#openAndConnect] waits for the last response to a page that opens.
     void advanceClocks(Duration by) {
         shop.advanceClock(by);
         page.clock().fastForward(by.toMillis());
@@ -203,7 +203,7 @@ abstract class ShoppingTest extends BrowserTest {
                 currency + "&quot;,&quot;currencyDigits&quot;:2");
     }
 
-    /// Answers in place of a provider that hosts a script.
+    /// Stubs a provider that hosts a script.
     void serveScript(String url, String script) {
         page.route(
                 url,
@@ -233,7 +233,7 @@ abstract class ShoppingTest extends BrowserTest {
         return JsonMapper.shared().valueToTree(value);
     }
 
-    /// Sends an intercepted request to the shop, and returns the answer without giving it to the
+    /// Sends an intercepted request to the shop, and returns the response without giving it to the
     /// page.
     static APIResponse forward(Route route) {
         // The gateway accepts the cookie only with this header, which the browser adds later.
@@ -260,7 +260,7 @@ abstract class ShoppingTest extends BrowserTest {
         page.waitForCondition(() -> frames.stream().anyMatch(it -> it.contains("\"watching\"")));
     }
 
-    /// Returns a list that gets each entry to a sale that the pages send from now on, as JSON. They
+    /// Returns a list that gets each entry to a sale that the frontend sends from now on, as JSON. They
     /// send it on their WebSocket if that is connected, and otherwise as a request.
     List<String> recordEntries() {
         List<String> entries = new ArrayList<>();
@@ -289,7 +289,7 @@ abstract class ShoppingTest extends BrowserTest {
                 new Page.RouteOptions().setTimes(1));
     }
 
-    /// Makes the pages pay as in a shop whose provider has a script. The payment simulator has a
+    /// Makes the frontend pay as in a shop whose provider has a script. The payment simulator has a
     /// page of its own instead, but accepts its test cards from anywhere.
     ///
     /// @param parameters what the provider's script needs
@@ -306,7 +306,7 @@ abstract class ShoppingTest extends BrowserTest {
                 });
     }
 
-    /// Gives the page the shop's answer with a change.
+    /// Gives the page the shop's response with a change.
     static void changeAnswer(Route route, Consumer<ObjectNode> change) {
         var answer = forward(route);
         var body = (ObjectNode) JsonMapper.shared().readTree(answer.text());

@@ -169,7 +169,7 @@ class StorefrontIT extends ShoppingTest {
     void a_reload_while_paying_pays_once() {
         var order = logInWithUnpaidOrder();
         long captured = shop.ledger().captured();
-        // The shop gets the payment, and its answer never reaches the page.
+        // The shop gets the payment, and its response never reaches the page.
         page.route("**/payment", ShoppingTest::forward, new Page.RouteOptions().setTimes(1));
         open(pageOf(order) + "?paymentKey=tok_ok");
         assertThat(heading("Processing your payment")).isVisible();
@@ -723,7 +723,7 @@ class StorefrontIT extends ShoppingTest {
         assertThat(other.locator("a[href='/orders']")).isVisible();
         assertThat(page.locator("a[href='/orders']")).isVisible();
         // The refresh is held back, so that the second tab wants one before the first has its
-        // answer.
+        // response.
         List<Route> refreshes = new ArrayList<>();
         page.context().route("**/api/session/refresh", refreshes::add);
         var expired =
@@ -927,7 +927,7 @@ class StorefrontIT extends ShoppingTest {
                 "/pay/" + unpaid.id());
     }
 
-    /// Makes the pages pay as in a shop with PortOne, whose script has to be on a page of the shop.
+    /// Makes the frontend pay as in a shop with PortOne, whose script has to be on a page of the shop.
     private void usePortOne() {
         payOnTheShopsPage(
                 Map.of("provider", "PORTONE", "storeId", "store-1", "paymentId", "order1"));
@@ -939,7 +939,7 @@ class StorefrontIT extends ShoppingTest {
         return unpaidOrder(logIn());
     }
 
-    /// Opens a release whose only bottle is gone, and for which these customers are queued.
+    /// Opens a release whose only bottle is gone, and for which these customers are waitlisted.
     private Sale soldOutRelease(List<Shopper> waitlisted) {
         var release = merchant.openSale(addWine(1), 1, Map.of("hasWaitlist", true));
         shop.newShopper().enter(release).expect(201);
@@ -999,7 +999,7 @@ class StorefrontIT extends ShoppingTest {
         page.getByLabel("Password").fill(login.password());
     }
 
-    /// Without a choice, the pages would change to the language of the account after a login.
+    /// Without a choice, the frontend would change to the language of the account after a login.
     private void chooseEnglish() {
         page.addInitScript("localStorage.setItem('language', 'en')");
     }

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Shows the console faults that the tests' shop cannot be made to have, because all tests share
+/// Shows the console incidents that the tests' shop cannot be made to have, because all tests share
 /// its services and its audit has to hold.
 final class SystemFaults {
 
