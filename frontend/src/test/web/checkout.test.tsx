@@ -16,7 +16,10 @@ import { placeOrder } from "../../main/web/storefront/order/placeOrder";
 const responses = vi.hoisted(() => new Map<string | undefined, unknown>());
 
 vi.mock("../../main/web/common/useLoaded", () => ({
-  useLoaded: (path?: string) => ({ data: responses.get(path), isUnavailable: !responses.has(path) }),
+  useLoaded: (path?: string) => ({
+    data: responses.get(path),
+    isUnavailable: !responses.has(path),
+  }),
 }));
 vi.mock("../../main/web/common/live", () => ({
   pushedOrders: new Map(),

@@ -2,7 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { UnavailableError, get, RejectedError } from "../../main/web/common/session";
 
 const refresh = vi.fn<(key: string | null) => Response>();
-const responseWith = (status: number) => new Response("{}", { status, headers: { "Retry-After": "2" } });
+const responseWith = (status: number) =>
+  new Response("{}", { status, headers: { "Retry-After": "2" } });
 const REFRESHED = "session=9999999999";
 
 beforeEach(() => {

@@ -51,8 +51,12 @@ test("only the waitlist of another wine may be served behind a later arrival", a
   const served = { number: 2, person: "other", units: 1, arrivedAt: at(1), admittedAt: at(3) };
 
   expect(await verdict(ownAdmission, [ownAdmission, served])).toBe(true);
-  expect(await verdict(ownAdmission, [ownAdmission, { ...served, ...wines(0, 1) }])).toBe("LOG_CHANGED");
-  expect(await verdict(ownAdmission, [ownAdmission, { ...served, admittedAt: at(1) }])).toBe("LOG_CHANGED");
+  expect(await verdict(ownAdmission, [ownAdmission, { ...served, ...wines(0, 1) }])).toBe(
+    "LOG_CHANGED",
+  );
+  expect(await verdict(ownAdmission, [ownAdmission, { ...served, admittedAt: at(1) }])).toBe(
+    "LOG_CHANGED",
+  );
   expect(await verdict(ownAdmission, [{ ...ownAdmission, ...wines(1, 1) }])).toBe("NOT_IN_LOG");
 });
 

@@ -8,10 +8,16 @@ import { shop } from "./shop";
 /** Shows an error message that also tells the user what to do next. */
 export function Failure({ of: problem }: { of: Problem | undefined }) {
   if (!problem) return null;
-  const problemTexts: Record<string, Message<{ country: string; code: string }>> = messages.problems;
+  const problemTexts: Record<
+    string,
+    Message<{ country: string; code: string }>
+  > = messages.problems;
   return (
     <p class="notice danger" role="alert">
-      {fill(problemTexts[problem.code] ?? messages.problem, { country: shop.country, code: problem.code })}{" "}
+      {fill(problemTexts[problem.code] ?? messages.problem, {
+        country: shop.country,
+        code: problem.code,
+      })}{" "}
       {problem.code === "LOGIN_LOCKED" &&
         problem.retryAfter &&
         (problem.retryAfter < 60

@@ -68,7 +68,8 @@ export type PathFor<M extends Method, T = unknown> =
 
 export type ListPath = PathFor<"GET", PageOf<unknown>>;
 
-export type RowOf<P extends ListPath> = ResponseOf<"GET", P> extends PageOf<infer Row> ? Row : never;
+export type RowOf<P extends ListPath> =
+  ResponseOf<"GET", P> extends PageOf<infer Row> ? Row : never;
 
 /** The JSON of a successful response, or undefined if it has none. */
 export type ResponseOf<M extends Method, P> =

@@ -69,13 +69,18 @@ async function once<T>(
 }
 
 /** Retries a request a few times while it has no response, and obeys `Retry-After`. */
-export async function retryWhileUnavailable<T>(send: () => Promise<T>, attempts = ATTEMPTS): Promise<T> {
+export async function retryWhileUnavailable<T>(
+  send: () => Promise<T>,
+  attempts = ATTEMPTS,
+): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await send();
     } catch (error) {
-      if (error instanceof RejectedError && error.problem.code !== "REQUEST_IN_PROGRESS") throw error;
-      if (attempt === attempts) throw error instanceof UnavailableError ? error : new UnavailableError();
+      if (error instanceof RejectedError && error.problem.code !== "REQUEST_IN_PROGRESS")
+        throw error;
+      if (attempt === attempts)
+        throw error instanceof UnavailableError ? error : new UnavailableError();
       const seconds = Math.max(attempt, (error as UnavailableError).retryAfter ?? 0);
       await new Promise((resolve) => setTimeout(resolve, 1000 * seconds));
     }

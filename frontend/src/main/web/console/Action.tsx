@@ -75,7 +75,8 @@ export function Action<Name extends string = string, Result = unknown>({
       const result = await action(fields);
       if (isCumulative) form.reset();
       form.closest("dialog")?.close();
-      if (successMessage) showOutcome(typeof successMessage === "string" ? successMessage : successMessage(result));
+      if (successMessage)
+        showOutcome(typeof successMessage === "string" ? successMessage : successMessage(result));
     });
   };
   return (

@@ -27,7 +27,9 @@ export const emailColumns: Column<Email>[] = [
   { title: text.recipient, cell: ({ recipient }) => recipient ?? "–" },
   {
     title: text.state,
-    cell: ({ status }) => <span class={`badge ${badgeOf(status)}`}>{text.emailStates[status]}</span>,
+    cell: ({ status }) => (
+      <span class={`badge ${badgeOf(status)}`}>{text.emailStates[status]}</span>
+    ),
   },
   {
     title: text.since,

@@ -66,7 +66,12 @@ export function Layout({
         </Page>
       )}
       {!isReady && !isSettingUp.current && (
-        <main id="main" class="page" aria-busy="true" aria-label={isUnavailable ? text.unavailable : ""} />
+        <main
+          id="main"
+          class="page"
+          aria-busy="true"
+          aria-label={isUnavailable ? text.unavailable : ""}
+        />
       )}
     </Frame>
   );

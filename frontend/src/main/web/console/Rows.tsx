@@ -53,7 +53,9 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
   const [query] = useQuery();
   const page = isPaged ? Number(query.get("page") ?? 0) : 0;
   const search = withoutExactTotal(page ? atPage(path, page) : path);
-  const fetched = useLoaded(props.loaded ? undefined : search, () => POLL_MILLIS) as Loaded<PageOf<T>>;
+  const fetched = useLoaded(props.loaded ? undefined : search, () => POLL_MILLIS) as Loaded<
+    PageOf<T>
+  >;
   const { data, problem, isUnavailable } = props.loaded ?? fetched;
   const [displayed, setDisplayed] = useState<{ search: string; rows: T[] }>();
 
@@ -74,7 +76,10 @@ export function Rows<P extends ListPath>(props: Props<P, RowOf<P>>) {
   const isWhole = data?.page.totalPages === 1 || data?.content.length === 0;
   const isOver = (row: T) => isWhole && !listed.has(idOf(row));
   const update: Update<T> = (changed) =>
-    setDisplayed({ search, rows: rows.map((row) => (idOf(row) === idOf(changed) ? changed : row)) });
+    setDisplayed({
+      search,
+      rows: rows.map((row) => (idOf(row) === idOf(changed) ? changed : row)),
+    });
 
   useEffect(() => {
     if (fresh > 0) announce(text.newRows({ count: fresh, list: title }));

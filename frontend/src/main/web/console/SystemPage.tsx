@@ -53,7 +53,9 @@ export function useSystem() {
   const silent = new Set(letters.data?.unavailable);
   if (failed.isUnavailable) silent.add("notification-service");
   if (sagas.isUnavailable) silent.add("order-orchestrator");
-  const isLoaded = [sagas, letters, failed, inDoubt, audit].every((it) => it.data || it.isUnavailable);
+  const isLoaded = [sagas, letters, failed, inDoubt, audit].every(
+    (it) => it.data || it.isUnavailable,
+  );
   const issues = [
     ...useDatabaseIssues(),
     ...[...silent].map((service) => text.silent({ service })),

@@ -119,7 +119,10 @@ const ToPack = ({ orders }: { orders: Today["inShop"] | undefined }) => (
 /** Lists what is waiting for a decision by staff, limited to what this user's role can decide. */
 function ToDecide({ sales }: { sales: Sale[] | undefined }) {
   const pollInterval = every(15_000);
-  const withdrawals = useLoaded(apiPath("/api/withdrawals", { awaited: true, size: 1 }), pollInterval);
+  const withdrawals = useLoaded(
+    apiPath("/api/withdrawals", { awaited: true, size: 1 }),
+    pollInterval,
+  );
   const shortages = useLoaded("/api/products/shortages", pollInterval);
   const differences = useLoaded(
     may("audit") ? apiPath("/api/payments/differences", { size: 1 }) : undefined,

@@ -21,7 +21,12 @@ export function LeaveButton({ path, reload, text = messages.waitlist }: Props) {
     await reload();
   };
   return (
-    <ConfirmButton label={text.leave} title={text.leaveTitle} cancelLabel={text.stay} action={leave}>
+    <ConfirmButton
+      label={text.leave}
+      title={text.leaveTitle}
+      cancelLabel={text.stay}
+      action={leave}
+    >
       <p>{text.leaveDetail}</p>
     </ConfirmButton>
   );

@@ -222,7 +222,9 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
           ))}
         </div>
       </div>
-      {invalid.length > 0 && <p class="notice danger">{words.leftOut({ count: invalid.length })}</p>}
+      {invalid.length > 0 && (
+        <p class="notice danger">{words.leftOut({ count: invalid.length })}</p>
+      )}
       {dropped > 0 && <p class="notice danger">{words.dropped({ count: dropped })}</p>}
       <Table label={words.preview}>
         <thead>

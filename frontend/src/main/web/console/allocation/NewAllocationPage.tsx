@@ -19,7 +19,10 @@ import { MessageField } from "./MessageField";
 
 export function NewAllocationPage() {
   const { isBusy, problem, run } = useAction();
-  const [formValues, setValues] = useState<PlanValues>(() => ({ ...planValuesOf(), kind: "ALLOCATION" }));
+  const [formValues, setValues] = useState<PlanValues>(() => ({
+    ...planValuesOf(),
+    kind: "ALLOCATION",
+  }));
   const form = {
     formValues,
     change: (values: Partial<PlanValues>) => setValues((before) => ({ ...before, ...values })),

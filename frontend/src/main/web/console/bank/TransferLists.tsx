@@ -40,7 +40,9 @@ export function MatchedTransfers({ loaded, reload }: Props) {
   const ticked = all.filter(isTicked);
   const record = async () => {
     const transfers = ticked.map((it) => ({ id: it.id, orderId: it.orderId!, accept: it.effect! }));
-    const response = await call("POST", "/api/bank-transfers/confirmations", { body: { transfers } });
+    const response = await call("POST", "/api/bank-transfers/confirmations", {
+      body: { transfers },
+    });
     await reload();
     showOutcome(outcomeOf(response, words.recorded));
   };

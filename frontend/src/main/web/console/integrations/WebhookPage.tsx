@@ -110,7 +110,9 @@ const Facts = ({ of }: { of: Webhook }) => (
   <Section title={text.state}>
     <dl class="facts wrapped">
       <Fact name={words.url}>{of.url}</Fact>
-      <Fact name={words.topicsLabel}>{of.topics.map((topic) => words.topics[topic]).join(", ")}</Fact>
+      <Fact name={words.topicsLabel}>
+        {of.topics.map((topic) => words.topics[topic]).join(", ")}
+      </Fact>
       <Fact name={words.states.PENDING}>{number(of.pending)}</Fact>
       {of.lastResult && <Fact name={words.lastResult}>{words.results[of.lastResult]}</Fact>}
       {of.failingSince && <Fact name={words.failingSince}>{deadline(of.failingSince)}</Fact>}

@@ -44,7 +44,10 @@ export function OrderPage({ id }: { id: string }) {
     () => POLL_MILLIS,
   );
   const order = useLoaded(apiPath("/api/orders/{id}", { id }), () => POLL_MILLIS);
-  const refunds = useLoaded(apiPath("/api/orders/{id}/refunds", { id, all: true }), () => POLL_MILLIS);
+  const refunds = useLoaded(
+    apiPath("/api/orders/{id}/refunds", { id, all: true }),
+    () => POLL_MILLIS,
+  );
   const hasLeft = order.data && GONE_OUT.includes(order.data.status);
   const loadedWithdrawals = useLoaded(
     hasLeft ? apiPath("/api/orders/{id}/withdrawals", { id }) : undefined,

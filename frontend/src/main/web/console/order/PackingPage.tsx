@@ -69,7 +69,8 @@ export function PackingPage() {
       setRejections(({ [id]: _, ...rest }) => rest);
       return true;
     } catch (error) {
-      if (!(error instanceof RejectedError) || ![400, 409].includes(error.problem.status)) throw error;
+      if (!(error instanceof RejectedError) || ![400, 409].includes(error.problem.status))
+        throw error;
       const order = await retryWhenLimited(() => get(apiPath("/api/orders/{id}", { id })));
       setChanged((before) => ({ ...before, [id]: order }));
       setRejections((before) => ({ ...before, [id]: error.problem }));

@@ -64,14 +64,14 @@ export function RecordRefund({ order, onChange }: Props) {
   if (!surplus) return null;
   if (order.offlinePayment?.entries?.some((it) => it.reversedOn && !it.withdrawnBy)) {
     return (
-      <DialogButton title={words.recordRefund}>
+      <DialogButton title={words.recordManualRefund}>
         <p class="notice warning">{words.reversal.noRefund}</p>
       </DialogButton>
     );
   }
   return (
     <Action
-      title={words.recordRefund}
+      title={words.recordManualRefund}
       button={words.recordNow}
       action={record}
       successMessage={words.refundRecorded}
@@ -79,7 +79,7 @@ export function RecordRefund({ order, onChange }: Props) {
     >
       {order.offlinePayment?.inDoubt && <p class="notice warning">{words.inDoubt}</p>}
       {order.hold === "DISPUTE" && <p class="notice warning">{words.reversal.noRefund}</p>}
-      <p>{words.recordRefundDetail({ order: shortId(order.id), amount: money(surplus) })}</p>
+      <p>{words.recordManualRefundDetail({ order: shortId(order.id), amount: money(surplus) })}</p>
       <MoneyField
         name="amount"
         label={words.amountRefunded}
@@ -159,7 +159,8 @@ function useEntry(kind: Api["MoneyEntry"]["kind"], { order: { id }, onChange }: 
       return changed;
     } catch (error) {
       // The order may have lapsed since it was loaded, or a colleague has recorded the same money.
-      if (error instanceof RejectedError) await onChange(await get(apiPath("/api/orders/{id}", { id })));
+      if (error instanceof RejectedError)
+        await onChange(await get(apiPath("/api/orders/{id}", { id })));
       throw error;
     }
   };

@@ -47,7 +47,12 @@ export function ReplacementForm({ order, reload }: { order: Order; reload: () =>
     await reload();
   };
   return (
-    <Action title={text.replace} button={text.replaceNow} successMessage={text.replaced} action={replace}>
+    <Action
+      title={text.replace}
+      button={text.replaceNow}
+      successMessage={text.replaced}
+      action={replace}
+    >
       <p>{text.replaceDetail}</p>
       {fields}
     </Action>

@@ -80,7 +80,12 @@ function StopWaiting({ of: it, onDone }: Props) {
     await onDone({ ...it, refundedInAdvance: false });
   };
   return (
-    <ConfirmButton label={text.stopWaiting} title={text.stopWaiting} cancelLabel={text.keep} action={stop}>
+    <ConfirmButton
+      label={text.stopWaiting}
+      title={text.stopWaiting}
+      cancelLabel={text.keep}
+      action={stop}
+    >
       <p>{text.stopWaitingDetail}</p>
     </ConfirmButton>
   );

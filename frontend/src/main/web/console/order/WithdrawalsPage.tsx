@@ -22,7 +22,10 @@ export const WithdrawalsPage = () => (
           isAmount: true,
         },
         { title: text.state, cell: (row) => <WithdrawalState of={row} /> },
-        { title: text.action, cell: (row, update) => <WithdrawalActions of={row} onDone={update} /> },
+        {
+          title: text.action,
+          cell: (row, update) => <WithdrawalActions of={row} onDone={update} />,
+        },
       ]}
       none={text.noReturnsAwaited}
       isPaged

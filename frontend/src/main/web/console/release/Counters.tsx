@@ -33,7 +33,10 @@ export function ReleaseCounters() {
 
 function Comparison({ of: sale, productId }: { of: Sale; productId: string }) {
   const { id, name } = sale;
-  const audit = useLoaded(apiPath("/api/sales/{id}/audit", { id, productId }), () => POLL_MILLIS).data;
+  const audit = useLoaded(
+    apiPath("/api/sales/{id}/audit", { id, productId }),
+    () => POLL_MILLIS,
+  ).data;
   if (!audit) return null;
   return (
     <Section

@@ -144,7 +144,9 @@ const PaymentWindow = ({ form }: Props) => (
   <DurationChoice
     {...bound(form, "paymentWindow")}
     label={form.formValues.kind === "BALLOT" ? text.ballot.paymentWindow : text.paymentWindow}
-    hint={form.formValues.kind === "BALLOT" ? text.ballot.paymentWindowHint : text.paymentWindowHint}
+    hint={
+      form.formValues.kind === "BALLOT" ? text.ballot.paymentWindowHint : text.paymentWindowHint
+    }
     none={text.shopsWindow}
     values={WINDOWS}
   />

@@ -14,7 +14,9 @@ const RemindMe = () => <span class="button">{messages.release.remindMe({ isSet: 
 export function PlanPreview({ formValues, wine, before }: Props) {
   const { startsAt, endsAt, entriesUntil, listClosesAt, drawAt } = formValues;
   const lacksTime =
-    !startsAt || !endsAt || (formValues.kind === "BALLOT" && !(entriesUntil && listClosesAt && drawAt));
+    !startsAt ||
+    !endsAt ||
+    (formValues.kind === "BALLOT" && !(entriesUntil && listClosesAt && drawAt));
   if (!wine || !formValues.items[0]!.quantity || lacksTime) {
     return <p class="release-preview empty soft">{text.plan.noPreview}</p>;
   }

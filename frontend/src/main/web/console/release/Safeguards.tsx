@@ -21,7 +21,9 @@ export function Safeguards({ form }: { form: PlanForm }) {
   const words = text.safeguards;
   const presets = presetsWith(formValues.confirmedBefore || thisMinute());
   const chosen = presets.find(([, values]) =>
-    Object.entries(values).every(([name, value]) => formValues[name as keyof typeof values] === value),
+    Object.entries(values).every(
+      ([name, value]) => formValues[name as keyof typeof values] === value,
+    ),
   )?.[0];
   const [beginsOpen] = useState(!chosen);
   return (

@@ -141,7 +141,12 @@ function Changes({
         <Amount name="received" label={text.bottlesReceived} isRequired />
         <Field name="reference" label={text.reference} hint={text.referenceHint} required />
       </Action>
-      <Action title={text.offer.resize} button={text.save} successMessage={text.saved} action={resize}>
+      <Action
+        title={text.offer.resize}
+        button={text.save}
+        successMessage={text.saved}
+        action={resize}
+      >
         <Field
           key={quantity}
           name="total"

@@ -75,7 +75,11 @@ const instantOr = (stored: string | undefined, formValues: string) =>
  * @param before the release that is being changed
  * @param listsItems false for the API's short form, which has the fields of the only wine on top
  */
-export function planOf(formValues: PlanValues, before?: Sale, listsItems = formValues.items.length > 1) {
+export function planOf(
+  formValues: PlanValues,
+  before?: Sale,
+  listsItems = formValues.items.length > 1,
+) {
   const startsAt = instantOr(before?.startsAt, formValues.startsAt);
   const tiers = formValues.items.map((item) =>
     tiersOf(formValues, item, startsAt, storedTiers(item, before)),
@@ -110,7 +114,8 @@ const ballotOf = (formValues: PlanValues, before: Sale["ballot"]) => ({
   entriesUntil: instantOr(before?.entriesUntil, formValues.entriesUntil),
   listClosesAt: instantOr(before?.listClosesAt, formValues.listClosesAt),
   drawAt: instantOr(before?.drawAt, formValues.drawAt),
-  winsMax: formValues.winsMax && formValues.items.length > 1 ? Number(formValues.winsMax) : undefined,
+  winsMax:
+    formValues.winsMax && formValues.items.length > 1 ? Number(formValues.winsMax) : undefined,
   usesBeacon: formValues.usesBeacon,
 });
 

@@ -22,7 +22,8 @@ export const changeItem = (
   { formValues, change }: PlanForm,
   index: number,
   values: Partial<ItemValues>,
-) => change({ items: formValues.items.map((it, at) => (at === index ? { ...it, ...values } : it)) });
+) =>
+  change({ items: formValues.items.map((it, at) => (at === index ? { ...it, ...values } : it)) });
 
 /** Returns the attributes that tie a field to a value of one wine. */
 export const boundItem = (form: PlanForm, index: number, name: keyof ItemValues) => ({

@@ -133,7 +133,9 @@ function LiveOverview() {
             : `${paths.sagas}?state=${state}`
         }
       />
-      {(summary.isUnavailable || pending.isUnavailable) && <p role="status">{text.serviceUnavailable}</p>}
+      {(summary.isUnavailable || pending.isUnavailable) && (
+        <p role="status">{text.serviceUnavailable}</p>
+      )}
     </Section>
   );
 }

@@ -122,7 +122,7 @@ export function ShopMethodFields({ of: { paymentMethods, pickup } }: { of: Api["
       {has("TRANSFER") && (
         <>
           <Field {...account("bank")} />
-          <CheckedField {...account("number")} path="account.number" advice={words.wrongIban} />
+          <CheckedField {...account("number")} path="account.number" advice={words.invalidIban} />
           <Field {...account("holder")} />
         </>
       )}

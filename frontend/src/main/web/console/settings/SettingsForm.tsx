@@ -27,7 +27,9 @@ export function SettingsBoard({ title, children }: BoardProps) {
   if (!view && !problem && !isUnavailable) return <main id="main" class="page" aria-busy="true" />;
   return (
     <Board title={title}>
-      {view ? children({ view, reload }) : isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
+      {view
+        ? children({ view, reload })
+        : isUnavailable && <p role="status">{text.serviceUnavailable}</p>}
       <Failure of={problem} />
     </Board>
   );
@@ -83,7 +85,9 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
   const currentView = edited ?? latest.view;
   const last = lastChangeOf(currentView, section);
   const changesIn = (view: View) => [section, props.also].map((it) => it && lastChangeOf(view, it));
-  const newer = changesIn(latest.view).find((it) => it && it.version > currentView.settings.version);
+  const newer = changesIn(latest.view).find(
+    (it) => it && it.version > currentView.settings.version,
+  );
 
   const edit = () => {
     setEdited(currentView);

@@ -199,7 +199,7 @@ function RegionFields({ saved, view }: { saved: Settings; view: View }) {
           type="number"
           name="vatPercent"
           label={words.fields.VAT.percent}
-          {...(rules?.vatPercent === undefined && { hint: words.askForVat })}
+          {...(rules?.vatPercent === undefined && { hint: words.vatRateHint })}
           min={bounds.REGION.vatPercent.min}
           max={bounds.REGION.vatPercent.max}
           step="0.01"

@@ -60,7 +60,9 @@ export function TermsPage() {
         <MissingTerms key={changes} edit={edit} />
       )}
       <Section title={words.form} span={5}>
-        <div role="status">{form.successMessage && <p class="notice success">{form.successMessage}</p>}</div>
+        <div role="status">
+          {form.successMessage && <p class="notice success">{form.successMessage}</p>}
+        </div>
         <TermForm key={form.key} draft={form.draft} takesFocus={form.key > 0} changed={changed} />
       </Section>
     </Board>

@@ -36,7 +36,9 @@ export function WineColumns({ of: { fields, columns, remembered }, onChoose }: C
   const names = fields.map(({ name }) => name);
   const fieldsOf = (column: number) => fields.filter((it) => it.column === column);
   // An empty column matters if it has a field, because it empties that field in a row with an id.
-  const visibleColumns = columns.filter((it) => it.examples.length > 0 || fieldsOf(it.number).length > 0);
+  const visibleColumns = columns.filter(
+    (it) => it.examples.length > 0 || fieldsOf(it.number).length > 0,
+  );
   const leftOut = visibleColumns.filter((it) => fieldsOf(it.number).length === 0);
   const priceColumn = fields.find(({ name }) => name === "price")?.column;
   const hasSizePrices = fields.some(({ name, column }) => column && /^price\d/.test(name));

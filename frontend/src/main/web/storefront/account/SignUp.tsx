@@ -32,7 +32,10 @@ export async function signUp(fields: Fields, { withRetry }: ReturnType<typeof us
 }
 
 /** Creates an account without a password from the values of [SignUpFields], and logs it in. */
-export function signUpAsGuest(fields: Fields, { withRateLimitRetry }: ReturnType<typeof useAuthRetry>) {
+export function signUpAsGuest(
+  fields: Fields,
+  { withRateLimitRetry }: ReturnType<typeof useAuthRetry>,
+) {
   const { name = "", email = "", marketing } = fields;
   const body = { name, email, locale, marketing: !!marketing };
   return withProofOfWork((proof) =>

@@ -14,7 +14,8 @@ const isTemporary = (error: unknown): error is UnavailableError | RejectedError 
   (error instanceof RejectedError &&
     ["TOO_MANY_REQUESTS", "REQUEST_IN_PROGRESS"].includes(error.problem.code));
 
-const isLimited = (error: unknown): error is RejectedError => isRejection(error, "TOO_MANY_REQUESTS");
+const isLimited = (error: unknown): error is RejectedError =>
+  isRejection(error, "TOO_MANY_REQUESTS");
 
 /** Sends the requests of a login or a form with a password, and retries them while the gateway is overloaded. */
 export function useAuthRetry() {

@@ -38,7 +38,9 @@ export function useBuyer(problem: Problem | undefined) {
   }, [problem]);
 
   const createAccount = async (fields: Fields) =>
-    fields["password"] ? authRetry.openSession(await signUp(fields, authRetry)) : signUpAsGuest(fields, authRetry);
+    fields["password"]
+      ? authRetry.openSession(await signUp(fields, authRetry))
+      : signUpAsGuest(fields, authRetry);
 
   const signUpForm = (
     <form

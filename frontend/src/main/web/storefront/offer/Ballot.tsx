@@ -12,7 +12,7 @@ import { freshKey } from "../../common/idempotencyKey";
 import { retryWhileUnavailable } from "../../common/postOnce";
 import { call, isLoggedIn } from "../../common/session";
 import { useAction } from "../../common/useAction";
-import { isAnswered, useLoaded } from "../../common/useLoaded";
+import { isCached, useLoaded } from "../../common/useLoaded";
 import { storeReceipt } from "../storedReceipt";
 import { LeaveButton } from "../LeaveButton";
 import { BallotProof } from "../release/BallotProof";
@@ -50,7 +50,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
   const [isChanging, setChanging] = useState(false);
   const { isBusy, problem, run } = useAction();
   const hasTime = useSecondsLeft(ballot.entriesUntil) > 0;
-  if (isLoggedIn() && !isAnswered(optionalPath) && !ownLot.problem)
+  if (isLoggedIn() && !isCached(optionalPath) && !ownLot.problem)
     return <progress aria-label={sale.name} />;
 
   const takesEntries = ballot.stage === "ENTERING" && hasTime && sale.status !== "CLOSED";
@@ -127,7 +127,7 @@ function Lot({ item, entry }: { item: OfferItem; entry: Entry | undefined }) {
       {item.status === "SCHEDULED" && <p class="soft">{offerTexts.notYet}</p>}
       {!!quantity && (
         <p>
-          <strong>{releaseTexts.lot.asked(units(quantity))}</strong>
+          <strong>{releaseTexts.lot.requested(units(quantity))}</strong>
         </p>
       )}
       {place && (

@@ -194,8 +194,8 @@ type LineProps = { line: BoughtLine; wines: Wine[]; children: ComponentChildren 
 function Line({ line, wines, children }: LineProps) {
   const loadedWine = wines.find(({ id }) => id === line.productId);
   const wine =
-    useLoaded(loadedWine ? undefined : apiPath("/api/products/{id}", { id: line.productId })).data ??
-    loadedWine;
+    useLoaded(loadedWine ? undefined : apiPath("/api/products/{id}", { id: line.productId }))
+      .data ?? loadedWine;
   const pack = line.packSize ?? wine?.packSize;
   return (
     <li class="line">

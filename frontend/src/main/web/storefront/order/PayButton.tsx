@@ -10,7 +10,9 @@ import type { OrderChoices } from "./useOrderChoices";
 export function PayButton({ order, choices }: { order: Order; choices: OrderChoices }) {
   const { isBusy, problem, run } = useAction();
   const pay = () =>
-    run(() => choices.submit(async (chosen) => redirectTo(await startSession(order, chosen), order)));
+    run(() =>
+      choices.submit(async (chosen) => redirectTo(await startSession(order, chosen), order)),
+    );
   return (
     <>
       {choices.ageField}

@@ -10,6 +10,8 @@ export const noteOf = (orderId: string) => `checkout:${orderId}`;
  * that the page to which the customer returns need not load them again (see `usePayment`).
  */
 export function storeCheckoutNote({ id, lines }: Order) {
-  const wines = lines.map((it) => cachedResponse(apiPath("/api/products/{id}", { id: it.productId })));
+  const wines = lines.map((it) =>
+    cachedResponse(apiPath("/api/products/{id}", { id: it.productId })),
+  );
   sessionStorage.setItem(noteOf(id), JSON.stringify(wines.filter(Boolean)));
 }

@@ -57,7 +57,11 @@ async function pay(id: string, token: string): Promise<Payment> {
     const path = apiPath("/api/orders/{id}/payment", { id });
     const shownTotal = sessionStorage.getItem(shownTotalKey(id));
     return {
-      updatedOrder: await payOnce(path, { method: "CARD", token, ...(shownTotal && { shownTotal: +shownTotal }) }),
+      updatedOrder: await payOnce(path, {
+        method: "CARD",
+        token,
+        ...(shownTotal && { shownTotal: +shownTotal }),
+      }),
     };
   } catch (error) {
     if (error instanceof BusyError) return { problem: { status: 503, code: "BUSY" } };

@@ -55,7 +55,8 @@ export function usePaymentPlan({ order, reload }: OrderProps) {
  */
 async function follow({ total, method, box, billingAddress }: PaymentPlan, placed: Order) {
   if (billingAddress) await retryWhileUnavailable(() => saveBillingAddress(placed, billingAddress));
-  const order = box && !placed.boxId ? await retryWhileUnavailable(() => addToBox(placed, box)) : placed;
+  const order =
+    box && !placed.boxId ? await retryWhileUnavailable(() => addToBox(placed, box)) : placed;
   if (!method || !order.fulfilment || order.total !== total) return undefined;
   if (method !== "PROVIDER") {
     await chooseOffline(order, { method, shownTotal: total });

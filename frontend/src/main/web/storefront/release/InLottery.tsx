@@ -37,7 +37,9 @@ export function InLottery({ sale, entry, pack, reload }: Props) {
       <Countdown seconds={useSecondsLeft(entry.drawAt)} />
       {pack && (
         <p>
-          {text.requested({ units: messages.units({ count: claimsOf(entry.lotReceipt).units, pack }) })}
+          {text.requested({
+            units: messages.units({ count: claimsOf(entry.lotReceipt).units, pack }),
+          })}
         </p>
       )}
       <p class="soft">{text.stay({ at: time(entry.drawAt) })}</p>

@@ -23,7 +23,8 @@ const SoldOutBox = laterPart((later) => later.SoldOutBox);
 const everyTenSeconds = () => 10_000;
 const everyHalfMinute = () => 30_000;
 
-const isAwaited = ({ data, problem, isUnavailable }: Loaded<unknown>) => !data && !problem && !isUnavailable;
+const isAwaited = ({ data, problem, isUnavailable }: Loaded<unknown>) =>
+  !data && !problem && !isUnavailable;
 
 export function WinePage({ id }: { id: string }) {
   const loaded = useLoaded(apiPath("/api/products/{id}", { id }), everyTenSeconds);
