@@ -52,7 +52,7 @@ public final class ReleaseDemo extends Demo {
 
         var rush = enterAtOnce(customers, sale);
         var admitted = rush.withOutcome("ADMITTED");
-        var waiting = rush.withOutcome("WAITING");
+        var waiting = rush.withOutcome("WAITLISTED");
 
         halfOfTheAdmittedPay(admitted);
         theOthersDoNotPay(admitted, waiting, sale);
@@ -70,7 +70,7 @@ public final class ReleaseDemo extends Demo {
         var rush = new Rush(mall, "/api/sales/" + sale + "/entries", out);
         rush.run(customers);
         var admitted = rush.withOutcome("ADMITTED");
-        var waiting = rush.withOutcome("WAITING");
+        var waiting = rush.withOutcome("WAITLISTED");
 
         check("clicks answered", 2L * CUSTOMERS, rush.answers());
         check("customers admitted", UNITS, admitted.size());
