@@ -30,7 +30,7 @@ provide() {
     # The documented configuration includes files from /etc/nginx, so this package is really installed.
     nginx | npm | openssl) has "$1" || install_packages "$1" ;;
     osv-scanner) has osv-scanner || from_conda osv-scanner=2 osv-scanner ;;
-    # These programs refuse a server that is newer than they are.
+    # These programs reject a server that is newer than they are.
     postgresql-client)
       [[ $(pg_dump --version 2>/dev/null) == *") 18."* ]] ||
         from_conda postgresql=18 pg_basebackup pg_dump pg_receivewal pg_restore

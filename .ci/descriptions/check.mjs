@@ -1,4 +1,4 @@
-/** Fails if the parser of AsyncAPI refuses its document, or if JavaScript cannot compile a pattern. */
+/** Fails if the parser of AsyncAPI rejects its document, or if JavaScript cannot compile a pattern. */
 import { readFileSync } from "node:fs";
 import { Parser } from "@asyncapi/parser";
 import { parse } from "yaml";

@@ -177,7 +177,7 @@ public final class TestSummary {
         } catch (IOException | XMLStreamException e) {
             tests.add(new Test("failed", suite, "", "unreadable report: " + oneLine(e.toString())));
         }
-        // Surefire reports no test at all for a class whose @BeforeAll has given up.
+        // Surefire reports no test at all for a class whose @BeforeAll has aborted.
         if (tests.size() == before) {
             tests.add(new Test("skipped", suite, "", "is a program missing, or a port taken?"));
         }

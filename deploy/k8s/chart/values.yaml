@@ -105,7 +105,7 @@ services:
     scaling: {maxReplicas: 6}
 
 migrations:
-  # A Job asks for little CPU, because the new instances already hold theirs while they wait for it.
+  # A Job requests little CPU, because the new instances already hold theirs while they wait for it.
   resources: {requests: {cpu: 20m, memory: 384Mi}, limits: {memory: 512Mi}}
 
 pods:

@@ -9,7 +9,7 @@ spec:
   primaryUpdateStrategy: unsupervised
   primaryUpdateMethod: switchover
   bootstrap:
-    # The default locale is C, which the services refuse. The six databases inherit these settings.
+    # The default locale is C, which the services reject. The six databases inherit these settings.
     initdb: {encoding: UTF8, localeCType: C.UTF-8, localeCollate: C.UTF-8}
   managed:
     roles:

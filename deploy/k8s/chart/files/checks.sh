@@ -6,7 +6,7 @@ get() (
   timeout 10 cat <&3
 )
 
-# await HOST:PORT PATH PATTERN waits for an answer with a line that matches the pattern. It fails
+# await HOST:PORT PATH PATTERN waits for a response with a line that matches the pattern. It fails
 # once the script has run for $deadline seconds.
 await() {
   until get "$1" "$2" 2>/dev/null | grep -E "$3" >/dev/null; do

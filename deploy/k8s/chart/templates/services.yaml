@@ -97,7 +97,7 @@ spec:
           env:
             {{- include "winemall.env" $variables | trim | nindent 12 }}
           # The start may take ten minutes, because it includes waiting for the migration.
-          # A service connects to Kafka and Redis after its start, and answers slowly until then.
+          # A service connects to Kafka and Redis after its start, and responds slowly until then.
           # The probe waits up to a minute for that, because the service also works without them.
           startupProbe:
             exec:

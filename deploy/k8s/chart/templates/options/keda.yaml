@@ -30,7 +30,7 @@ spec:
     {{- end }}
     {{- if eq .name "gateway" }}
     - {{ include "winemall.trigger" (list $shop 400 (printf "sum(rate(http_server_requests_seconds_count{%s, service=%q}[1m]))" $here .name)) }}
-    # A crowd that waits sends no requests. Each gateway keeps room for the pages of one that fails.
+    # Waiting buyers send no requests. Each gateway keeps room for the pages of one that fails.
     - {{ include "winemall.trigger" (list $shop 7500 (printf "sum(winemall_live_connections{%s})" $here)) }}
     {{- else }}
     # A consumer that has fetched nothing reports no lag, or NaN.

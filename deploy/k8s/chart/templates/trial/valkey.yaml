@@ -13,7 +13,7 @@ spec:
       containers:
         - name: valkey
           image: {{ $shop.trialImages.valkey }}
-          # When the memory is full, writes are refused, because a place that was given out must not vanish.
+          # When the memory is full, writes are rejected, because a place that was given out must not vanish.
           command: [valkey-server, --dir, /data, --appendonly, "yes", --maxmemory, 256mb, --maxmemory-policy, noeviction, --requirepass, $(PASSWORD)]
           env:
             {{- include "winemall.env" (dict "PASSWORD" $shop.redis.password) | trim | nindent 12 }}

@@ -114,7 +114,7 @@ tests:
           - exp_labels: {severity: page, service: order-service, instance: a, server: Redis}
             exp_annotations: {summary: "Clock skew between Redis and order-service a is 3m 0s"}
 
-  - name: "ServiceDown: a new instance that is still starting is ignored, and one that has answered before is not"
+  - name: "ServiceDown: a new instance that is still starting is ignored, and one that has responded before is not"
     interval: 1m
     input_series:
       - {series: 'up{job="winemall/gateway",instance="old"}', values: 1x3 0x3}
@@ -400,7 +400,7 @@ tests:
           - exp_labels: {severity: page, status: CAPTURING}
             exp_annotations: {summary: "A payment has been in status CAPTURING for 1m 30s"}
 
-  - name: "PaymentKeyRefused: one refusal is enough"
+  - name: "PaymentKeyRefused: one rejection is enough"
     interval: 1m
     input_series:
       - {series: 'winemall_payment_key_refused_total', values: 0 0 0 1}
@@ -437,7 +437,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations: {summary: "A refund has been stuck for 6m 0s"}
 
-  - name: "RefundFailed: refunds that are under way have not failed"
+  - name: "RefundFailed: refunds in progress have not failed"
     interval: 1m
     input_series:
       - {series: 'winemall_payment_refunds{state="REQUESTED"}', values: 5 5}

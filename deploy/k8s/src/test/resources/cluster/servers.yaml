@@ -12,7 +12,7 @@ spec:
       ports: [{containerPort: 5432}]
       readinessProbe: {exec: {command: [pg_isready, -h, 127.0.0.1]}, periodSeconds: 2}
       volumeMounts: [{name: tls, mountPath: /tls}]
-  # 0440, because PostgreSQL refuses a key that everybody can read.
+  # 0440, because PostgreSQL rejects a key that everybody can read.
   volumes: [{name: tls, secret: {secretName: tls, defaultMode: 288}}]
 ---
 apiVersion: v1

@@ -5,35 +5,35 @@
 
 const PAGE_SIZE = 25;
 const REFRESH_MS = 3000;
-const TYPING_MS = 200;
-const PATIENCE_MS = 10000;
+const DEBOUNCE_MS = 200;
+const TIMEOUT_MS = 10000;
 
 const element = (id) => document.getElementById(id);
 
 let offset = 0;
 let shown = null;
 let form = 'html';
-let asked = 0;
-let underWay = false;
+let lastRequestId = 0;
+let isLoading = false;
 
 async function refresh() {
-  const question = ++asked;
-  underWay = true;
-  const answer = await fetch(`api/messages?${query()}`, { signal: AbortSignal.timeout(PATIENCE_MS) })
+  const requestId = ++lastRequestId;
+  isLoading = true;
+  const response = await fetch(`api/messages?${query()}`, { signal: AbortSignal.timeout(TIMEOUT_MS) })
     .catch(() => null);
-  underWay = false;
-  if (question !== asked) {
+  isLoading = false;
+  if (requestId !== lastRequestId) {
     return;
   }
-  if (!answer?.ok) {
+  if (!response?.ok) {
     element('count').textContent = 'The mailbox is not responding';
     return;
   }
-  const emails = await answer.json();
-  if (question !== asked) {
+  const emails = await response.json();
+  if (requestId !== lastRequestId) {
     return;
   }
-  const total = Number(answer.headers.get('X-Total-Count'));
+  const total = Number(response.headers.get('X-Total-Count'));
   if (emails.length === 0 && offset > 0) {
     offset = 0;
     return refresh();
@@ -150,9 +150,9 @@ function link(email, file, position) {
 async function withPictures(email) {
   let html = email.html;
   for (const [position, file] of email.attachments.entries()) {
-    const answer = file.contentId && await fetch(addressOf(email, position)).catch(() => null);
-    if (answer?.ok) {
-      const uri = await dataUri(new Blob([await answer.blob()], { type: file.contentType }));
+    const response = file.contentId && await fetch(addressOf(email, position)).catch(() => null);
+    if (response?.ok) {
+      const uri = await dataUri(new Blob([await response.blob()], { type: file.contentType }));
       html = html.replaceAll(`cid:${file.contentId}`, () => uri);
     }
   }
@@ -188,13 +188,13 @@ async function showFromAddress() {
   if (!id) {
     return;
   }
-  const answer = await fetch(`api/messages/${encodeURIComponent(id)}`).catch(() => null);
-  if (answer?.ok) {
-    show(await answer.json());
+  const response = await fetch(`api/messages/${encodeURIComponent(id)}`).catch(() => null);
+  if (response?.ok) {
+    show(await response.json());
   }
 }
 
-function turn(pages) {
+function movePage(pages) {
   offset = Math.max(0, offset + pages * PAGE_SIZE);
   refresh();
 }
@@ -205,11 +205,11 @@ element('words').addEventListener('input', () => {
   typing = setTimeout(() => {
     offset = 0;
     refresh();
-  }, TYPING_MS);
+  }, DEBOUNCE_MS);
 });
 element('filter').addEventListener('submit', (event) => event.preventDefault());
-element('newer').addEventListener('click', () => turn(-1));
-element('older').addEventListener('click', () => turn(1));
+element('newer').addEventListener('click', () => movePage(-1));
+element('older').addEventListener('click', () => movePage(1));
 element('empty').addEventListener('click', async () => {
   if (confirm('Delete all emails?')) {
     await fetch('api/messages', { method: 'DELETE' });
@@ -226,7 +226,7 @@ element('forms').addEventListener('click', (event) => {
 });
 window.addEventListener('hashchange', showFromAddress);
 document.addEventListener('visibilitychange', () => document.hidden || refresh());
-setInterval(() => document.hidden || underWay || refresh(), REFRESH_MS);
+setInterval(() => document.hidden || isLoading || refresh(), REFRESH_MS);
 
 showFromAddress();
 refresh();

@@ -8,7 +8,7 @@ create table if not exists checkout_session (
     key text primary key,
     document text not null
 ) without rowid;
--- What each call was answered, under its idempotency key.
+-- The response to each request, under its idempotency key.
 create table if not exists payment_call (
     key text primary key,
     document text not null

@@ -34,7 +34,7 @@ final class Alerts implements Check {
         for (var service : shop.services()) {
             var job = manifests.the("PodMonitor", service.name()).tree().findPath("replacement");
             if (!expressions.contains("absent(up{job=" + job + "})")) {
-                complaints.add(rule + " does not miss " + service.name());
+                complaints.add(rule + " has no absence alert for " + service.name());
             }
         }
     }

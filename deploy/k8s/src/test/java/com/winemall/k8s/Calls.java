@@ -55,16 +55,16 @@ final class Calls implements Check {
     private static void judge(
             Call call, boolean isMade, boolean maySend, boolean mayHear, Set<String> complaints) {
         if (isMade && !maySend) {
-            complaints.add(call + ", and no policy lets it send that");
+            complaints.add(call + ", and no egress policy allows it");
         }
         if (isMade && !mayHear) {
-            complaints.add(call + ", and no policy lets that be heard");
+            complaints.add(call + ", and no ingress policy allows it");
         }
         if (!isMade && maySend) {
             complaints.add(call.unmade("send to"));
         }
         if (!isMade && mayHear) {
-            complaints.add(call.unmade("be heard by"));
+            complaints.add(call.unmade("be admitted by"));
         }
     }
 
@@ -79,7 +79,7 @@ final class Calls implements Check {
                                             var to = manifests.behind(host).toList();
                                             if (to.isEmpty()) {
                                                 complaints.add(
-                                                        "%s asks %s, which is unknown"
+                                                        "%s calls %s, which is unknown"
                                                                 .formatted(from, host));
                                             }
                                             to.forEach(it ->
@@ -185,12 +185,12 @@ final class Calls implements Check {
     private record Call(String from, String to, int port) {
 
         String unmade(String what) {
-            return "%s may %s %s on %d, and does not ask it".formatted(from, what, to, port);
+            return "%s may %s %s on %d, and does not call it".formatted(from, what, to, port);
         }
 
         @Override
         public String toString() {
-            return "%s asks %s on %d".formatted(from, to, port);
+            return "%s calls %s on %d".formatted(from, to, port);
         }
     }
 }

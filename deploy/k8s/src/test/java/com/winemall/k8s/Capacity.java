@@ -6,7 +6,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What the pods of the chart ask of the nodes, with the least number of instances.
+/// The resources that the chart's pods request, with the least number of instances.
 final class Capacity {
 
     private final List<Pods> pods;

@@ -25,7 +25,7 @@ enum Installation {
     /// without Helm.
     ///
     /// @param changes further values, as for `helm --set`
-    /// @throws IllegalStateException with Helm's message, if the chart refuses the values
+    /// @throws IllegalStateException with Helm's message, if the chart rejects the values
     Manifests render(String... changes) {
         return render(Path.of("chart"), changes);
     }

@@ -40,13 +40,13 @@ final class Outside implements Check {
                     .filter(port -> !used.contains(port))
                     .forEach(port ->
                             complaints.add(
-                                    "%s may leave on port %d, and does not"
+                                    "%s may connect out on port %d, and does not"
                                             .formatted(workload, port)));
             used.stream()
                     .filter(port -> !open.contains(port))
                     .forEach(port ->
                             complaints.add(
-                                    "%s leaves on port %d, and no policy lets it"
+                                    "%s connects out on port %d, and no policy lets it"
                                             .formatted(workload, port)));
         }
         return complaints;

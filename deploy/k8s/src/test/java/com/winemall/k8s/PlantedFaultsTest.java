@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Plants a fault for each check and expects exactly its message.
+/// Injects a fault for each check and expects exactly its message.
 @Tag("slow")
 class PlantedFaultsTest {
 
@@ -75,14 +75,14 @@ class PlantedFaultsTest {
                         it ->
                                 container(it, "StatefulSet", "valkey", "/livenessProbe/tcpSocket")
                                         .put("port", "reddis"),
-                        "StatefulSet/valkey: livenessProbe asks on reddis, where nothing listens"),
+                        "StatefulSet/valkey: livenessProbe probes reddis, where nothing listens"),
                 fault(
                         "a probe of something else",
                         TRIAL,
                         it ->
                                 container(it, "Deployment", "gateway", "/readinessProbe/httpGet")
                                         .put("path", "/"),
-                        "Deployment/gateway: readinessProbe does not ask /actuator/health/readiness"),
+                        "Deployment/gateway: readinessProbe does not probe /actuator/health/readiness"),
                 fault(
                         "a service's other port",
                         OWN_SERVERS,
@@ -115,7 +115,7 @@ class PlantedFaultsTest {
                                 it.the("PodMonitor", "gateway")
                                         .object("/spec/podMetricsEndpoints/0")
                                         .put("port", "management"),
-                        "PodMonitor/gateway looks at port management of Deployment/gateway, where nothing listens"),
+                        "PodMonitor/gateway scrapes port management of Deployment/gateway, where nothing listens"),
                 // References
                 fault(
                         "a missing Secret",
@@ -241,7 +241,7 @@ class PlantedFaultsTest {
                         "KafkaUser/coupon-service is missing"),
                 // Images
                 fault(
-                        "whatever is newest",
+                        "the tag latest",
                         TRIAL,
                         it ->
                                 container(it, "StatefulSet", "postgres", "")
@@ -274,19 +274,19 @@ class PlantedFaultsTest {
                         "a call without an egress policy",
                         TRIAL,
                         it -> rules(it, "notification-service", "egress").removeIf(names("8025")),
-                        "Deployment/notification-service asks StatefulSet/simulators on 8025, and no policy lets it send that"),
+                        "Deployment/notification-service calls StatefulSet/simulators on 8025, and no egress policy allows it"),
                 fault(
                         "a call without an ingress policy",
                         TRIAL,
                         it -> rules(it, "gateway", "ingress/0/from").removeIf(names("simulators")),
-                        "StatefulSet/simulators asks Deployment/gateway on 8080, and no policy lets that be heard"),
+                        "StatefulSet/simulators calls Deployment/gateway on 8080, and no ingress policy allows it"),
                 fault(
-                        "a service that may not ask itself",
+                        "a service that may not call itself",
                         TRIAL,
                         it ->
                                 rules(it, "notification-service", "ingress/0/from")
                                         .removeIf(names("notification-service")),
-                        "Deployment/notification-service asks Deployment/notification-service on 8086, and no policy lets that be heard"),
+                        "Deployment/notification-service calls Deployment/notification-service on 8086, and no ingress policy allows it"),
                 fault(
                         "an unused ingress policy",
                         TRIAL,
@@ -296,15 +296,15 @@ class PlantedFaultsTest {
                                         .putObject("podSelector")
                                         .putObject("matchLabels")
                                         .put("app.kubernetes.io/name", "kafka"),
-                        "StatefulSet/kafka may be heard by Deployment/gateway on 8080, and does not ask it"),
+                        "StatefulSet/kafka may be admitted by Deployment/gateway on 8080, and does not call it"),
                 fault(
-                        "a way to anybody",
+                        "egress to any address",
                         TRIAL,
                         it ->
                                 it.the("NetworkPolicy", "simulators")
                                         .object("/spec/egress/0")
                                         .remove("to"),
-                        "StatefulSet/simulators may leave on port 8080, and does not"),
+                        "StatefulSet/simulators may connect out on port 8080, and does not"),
                 fault(
                         "an unknown host",
                         TRIAL,
@@ -314,9 +314,9 @@ class PlantedFaultsTest {
                                         "product-service",
                                         "WINEMALL_REPLENISHMENT_SUPPLIER_URL",
                                         "http://supplier:8090"),
-                        "Deployment/product-service asks supplier, which is unknown",
-                        "Deployment/product-service may be heard by StatefulSet/simulators on 8090, and does not ask it",
-                        "Deployment/product-service may send to StatefulSet/simulators on 8090, and does not ask it"),
+                        "Deployment/product-service calls supplier, which is unknown",
+                        "Deployment/product-service may be admitted by StatefulSet/simulators on 8090, and does not call it",
+                        "Deployment/product-service may send to StatefulSet/simulators on 8090, and does not call it"),
                 fault(
                         "a pod without a policy",
                         TRIAL,
@@ -326,11 +326,11 @@ class PlantedFaultsTest {
                                     .object("/spec/containers/0")
                                     .remove("command");
                         },
-                        "Pod/winemall-test leaves on port 53, and no policy lets it",
+                        "Pod/winemall-test connects out on port 53, and no policy lets it",
                         "Pod/winemall-test: no policy restricts its egress",
                         "Pod/winemall-test: no policy restricts its ingress"),
                 fault(
-                        "a door to the outside",
+                        "an unused external port",
                         OPERATORS,
                         it ->
                                 rules(it, "user-service", "egress")
@@ -338,17 +338,17 @@ class PlantedFaultsTest {
                                         .putArray("ports")
                                         .addObject()
                                         .put("port", 443),
-                        "Deployment/user-service may leave on port 443, and does not"),
+                        "Deployment/user-service may connect out on port 443, and does not"),
                 fault(
                         "an external provider without an egress policy",
                         OPERATORS,
                         it -> rules(it, "order-service", "egress").removeIf(names("443")),
-                        "Deployment/order-service leaves on port 443, and no policy lets it"),
+                        "Deployment/order-service connects out on port 443, and no policy lets it"),
                 fault(
                         "traces that do not get out",
                         OPERATORS,
                         it -> rules(it, "gateway", "egress").removeIf(names("4318")),
-                        "Deployment/gateway leaves on port 4318, and no policy lets it"),
+                        "Deployment/gateway connects out on port 4318, and no policy lets it"),
                 // Scaling
                 fault(
                         "a scaler that finds no Prometheus",
@@ -357,7 +357,7 @@ class PlantedFaultsTest {
                                 it.the("ScaledObject", "gateway")
                                         .object("/spec/triggers/0/metadata")
                                         .put("serverAddress", "http://prometheus:9090"),
-                        "ScaledObject/gateway asks http://prometheus:9090, which is not found from another namespace"),
+                        "ScaledObject/gateway calls http://prometheus:9090, which is not found from another namespace"),
                 fault(
                         "an unknown metric",
                         OPERATORS,
@@ -365,7 +365,7 @@ class PlantedFaultsTest {
                                 it.the("ScaledObject", "gateway")
                                         .object("/spec/triggers/0/metadata")
                                         .put("query", "max(winemall_rush_visitors{})"),
-                        "ScaledObject/gateway looks at winemall_rush_visitors, which is no metric"),
+                        "ScaledObject/gateway queries winemall_rush_visitors, which is no metric"),
                 fault(
                         "more instances than partitions",
                         OPERATORS,
@@ -375,10 +375,10 @@ class PlantedFaultsTest {
                                         .put("maxReplicaCount", 25),
                         "ScaledObject/order-service: more instances than its topics have partitions"),
                 fault(
-                        "two who say how many",
+                        "replicas set twice",
                         OPERATORS,
                         it -> it.the("Deployment", "gateway").object("/spec").put("replicas", 2),
-                        "Deployment/gateway says how many there are, and so does its scaler"),
+                        "Deployment/gateway sets replicas, and so does its scaler"),
                 fault(
                         "a missing scale target",
                         OPERATORS,
@@ -395,7 +395,7 @@ class PlantedFaultsTest {
                                 it.the("PodMonitor", "gateway")
                                         .object("/spec/podMetricsEndpoints/0/relabelings/0")
                                         .put("replacement", "shop/gateway"),
-                        "PrometheusRule/winemall does not miss gateway"),
+                        "PrometheusRule/winemall has no absence alert for gateway"),
                 fault(
                         "an alert without a runbook section",
                         OPERATORS,

@@ -58,7 +58,7 @@ final class Ports implements Check {
                                             : asked.at("/tcpSocket/port");
                             if (!port.isMissingNode() && workload.port(port).isEmpty()) {
                                 complaints.add(
-                                        "%s: %s asks on %s, where nothing listens"
+                                        "%s: %s probes %s, where nothing listens"
                                                 .formatted(workload, probe, port.asText()));
                             }
                             if (workload.isService()
@@ -67,7 +67,7 @@ final class Ports implements Check {
                                             .asText()
                                             .equals(ANSWERS.get(probe))) {
                                 complaints.add(
-                                        "%s: %s does not ask %s"
+                                        "%s: %s does not probe %s"
                                                 .formatted(workload, probe, ANSWERS.get(probe)));
                             }
                         }));
@@ -82,7 +82,7 @@ final class Ports implements Check {
         if (workload.containers()
                 .map(it -> it.at("/startupProbe/exec/command/2").asText())
                 .noneMatch(script -> script.contains("is_live 127.0.0.1:" + port))) {
-            complaints.add("%s: startupProbe does not ask on %d".formatted(workload, port));
+            complaints.add("%s: startupProbe does not probe %d".formatted(workload, port));
         }
     }
 
@@ -117,7 +117,7 @@ final class Ports implements Check {
                                 .filter(port -> workload.port(port).isEmpty())
                                 .forEach(port ->
                                         complaints.add(
-                                                "%s looks at port %s of %s, where nothing listens"
+                                                "%s scrapes port %s of %s, where nothing listens"
                                                         .formatted(
                                                                 monitor,
                                                                 port.asText(),

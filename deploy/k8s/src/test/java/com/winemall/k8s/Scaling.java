@@ -27,14 +27,14 @@ final class Scaling implements Check {
                     .filter(address -> !address.contains(".svc:"))
                     .forEach(address ->
                             complaints.add(
-                                    "%s asks %s, which is not found from another namespace"
+                                    "%s calls %s, which is not found from another namespace"
                                             .formatted(scaled, address)));
             scaled.tree().findValuesAsText("query").stream()
                     .flatMap(query -> METRIC.matcher(query).results().map(MatchResult::group))
                     .filter(metric -> !exists(metric))
                     .forEach(metric ->
                             complaints.add(
-                                    "%s looks at %s, which is no metric"
+                                    "%s queries %s, which is no metric"
                                             .formatted(scaled, metric)));
         }
         return complaints;
@@ -48,7 +48,7 @@ final class Scaling implements Check {
             return;
         }
         if (!target.get().at("/spec/replicas").isMissingNode()) {
-            complaints.add(target.get() + " says how many there are, and so does its scaler");
+            complaints.add(target.get() + " sets replicas, and so does its scaler");
         }
         var partitions =
                 shop.service(name).kafka().hears().stream()

@@ -86,7 +86,7 @@ record Shop(List<ServiceCode> services, Set<String> images) {
     private static Set<String> built() {
         var all = IMAGES.matcher(read(Project.ROOT.resolve("deploy/images/build")));
         if (!all.find()) {
-            throw new IllegalStateException("deploy/images/build does not say what it builds");
+            throw new IllegalStateException("deploy/images/build lists no images");
         }
         return new TreeSet<>(List.of(all.group(1).replace("\\\n", " ").strip().split("\\s+")));
     }

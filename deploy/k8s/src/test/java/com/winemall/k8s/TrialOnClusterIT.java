@@ -113,7 +113,7 @@ class TrialOnClusterIT {
                 ask("/api/orders?scope=all&status=PREPARING", ".page.totalElements"));
     }
 
-    /// Logs in with the README's commands, and applies a filter of jq to the answer.
+    /// Logs in with the README's commands, and applies a filter of jq to the response.
     private String ask(String path, String filter) throws IOException {
         var samples = block("wines.json");
         terminal.run(
@@ -121,10 +121,10 @@ class TrialOnClusterIT {
                         + line("password=$(kubectl")
                         + samples.substring(0, samples.indexOf("jq -c"))
                         + """
-                        curl -fsS -H "Authorization: Bearer $token" 'localhost:8080%s' >answer.json
+                        curl -fsS -H "Authorization: Bearer $token" 'localhost:8080%s' >response.json
                         """
                                 .formatted(path));
-        return terminal.run("jq -c '%s' answer.json".formatted(filter));
+        return terminal.run("jq -c '%s' response.json".formatted(filter));
     }
 
     /// Returns the service of each pod that has this version, in the order of their start.

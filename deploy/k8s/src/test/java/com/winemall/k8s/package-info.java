@@ -1,4 +1,4 @@
-/// Checks of what the Helm chart renders. Each is a [Check], tested with a planted fault.
+/// Checks of what the Helm chart renders. Each is a [Check], tested with an injected fault.
 @NullMarked
 package com.winemall.k8s;
 

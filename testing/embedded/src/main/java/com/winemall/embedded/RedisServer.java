@@ -134,7 +134,7 @@ public final class RedisServer implements AutoCloseable {
         while (!answers()) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
                 process.destroyForcibly();
-                throw new IOException("no answer from Redis on port " + port + "; see " + log);
+                throw new IOException("no response from Redis on port " + port + "; see " + log);
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }

@@ -69,7 +69,7 @@ class CompatibilityTest {
                 .isEmpty();
     }
 
-    /// A service refuses a database whose migrations have other checksums than its own.
+    /// A service rejects a database whose migrations have other checksums than its own.
     @Test
     void released_migrations_are_unchanged() {
         var released =

@@ -82,7 +82,7 @@ public final class BankStatement {
                 .collect(Collectors.joining("", "Date,Description,Amount\n", ""));
     }
 
-    /// Uploads it as camt.053, and returns the shop's answer.
+    /// Uploads it as camt.053, and returns the shop's response.
     public JsonNode upload() {
         var token = shop.merchant().login().token();
         return shop.gateway()

@@ -10,7 +10,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/// The copies of settings and answers that the services keep in memory. They expire after seconds
+/// The copies of settings and responses that the services keep in memory. They expire after seconds
 /// of real time, so a test would have to wait for them, or would see the shop of the test before.
 public final class Caches {
 
@@ -26,7 +26,7 @@ public final class Caches {
                         .orElseThrow();
     }
 
-    /// Makes the gateway read the settings now, and drop the answers and documents that it shares
+    /// Makes the gateway read the settings now, and drop the responses and documents that it shares
     /// between visitors.
     public void refreshGateway() {
         var settings = (Lifecycle) gateway.getBean(CurrentSettings.class);

@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/// Makes product-service answer 503 for one wine. The gateway reads wines for its documents, so no
+/// Makes product-service return 503 for one wine. The gateway reads wines for its documents, so no
 /// browser could inject this fault.
 public final class FailingWine extends HttpFilter {
 

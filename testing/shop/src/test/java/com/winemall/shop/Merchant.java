@@ -47,7 +47,7 @@ public final class Merchant {
         return login.get(path).expect(200).body();
     }
 
-    /// Sends a request that the shop has to accept, and returns the answer.
+    /// Sends a request that the shop has to accept, and returns the response.
     public JsonNode post(String path, Map<String, ?> body) {
         return login.post(path, body).expect(200, 201, 202).body();
     }
@@ -227,7 +227,7 @@ public final class Merchant {
     /// Changes a section of the shop's settings until the test ends. order-service uses the change
     /// at once, and the other services within a second or two.
     ///
-    /// @param section its name in the answer of `GET /api/settings`
+    /// @param section its name in the response of `GET /api/settings`
     public void changeSettings(String section, Consumer<ObjectNode> change) {
         var before = (ObjectNode) read("/api/settings").get("settings").get(section);
         if (section.equals("languages") && before.get("offered").isEmpty()) {

@@ -43,7 +43,7 @@ public final class Shopper {
         return orderWithId(answer.expect(202).body().get("id").asString());
     }
 
-    /// Returns the shop's answer, which may be a refusal.
+    /// Returns the shop's response, which may be a rejection.
     public Answer tryToOrder(Wine wine, int bottles, Map<String, ?> more, String idempotencyKey) {
         Map<String, Object> order = new HashMap<>(Map.of("lines", List.of(wine.line(bottles))));
         order.putAll(more);

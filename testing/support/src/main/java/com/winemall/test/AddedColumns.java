@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// During a rolling update the new version's migration adds columns while the old version serves
 /// requests. The old version's connections hold prepared statements, and inside a transaction
-/// PostgreSQL refuses one whose result would have another column than before: "cached plan must not
+/// PostgreSQL rejects one whose result would have another column than before: "cached plan must not
 /// change result type".
 public final class AddedColumns {
 

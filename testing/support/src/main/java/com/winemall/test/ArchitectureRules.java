@@ -155,8 +155,8 @@ public final class ArchitectureRules {
                     .haveFullyQualifiedName("org.springframework.beans.factory.annotation.Value")
                     .allowEmptyShould(true);
 
-    /// A stream of rows holds its connection until it is closed. A few unclosed streams once used
-    /// up the connection pool.
+    /// A stream of rows holds its connection until it is closed. A few unclosed streams exhaust the
+    /// connection pool.
     @ArchTest
     public static final ArchRule ROWS_ARE_READ_AT_ONCE =
             noClasses()
@@ -170,7 +170,7 @@ public final class ArchitectureRules {
                                                     .startsWith(STREAM_OF_ROWS)))
                     .allowEmptyShould(true);
 
-    /// In the all-in-one program each service has a class loader of its own, in which the proxy of
+    /// In the all-in-one process each service has a class loader of its own, in which the proxy of
     /// a repository can only use public types. Other tests of a service would not notice that.
     @ArchTest
     public static final ArchRule ENTITIES_AND_REPOSITORIES_ARE_PUBLIC =

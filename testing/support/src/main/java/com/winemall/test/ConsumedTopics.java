@@ -67,7 +67,7 @@ final class ConsumedTopics implements AutoCloseable {
         try {
             return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | InterruptedException | TimeoutException e) {
-            throw new IllegalStateException("no answer from the broker", e);
+            throw new IllegalStateException("no response from the broker", e);
         }
     }
 }

@@ -11,5 +11,5 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @Target(ElementType.TYPE)
 @EnabledIf(
         value = "com.winemall.test.Backends#areAvailable",
-        disabledReason = "-Pcontainers was asked for, and no Docker engine answers")
+        disabledReason = "-Pcontainers needs a running Docker engine")
 public @interface NeedsBackends {}

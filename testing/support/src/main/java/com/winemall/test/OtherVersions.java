@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class OtherVersions {
 
     private static final Path GOLDEN = Path.of("../libs/contracts/src/test/resources/golden");
-    private static final String TYPE_OF_A_LATER_VERSION = "SaidByALaterVersion";
+    private static final String TYPE_OF_A_LATER_VERSION = "SentByALaterVersion";
 
     /// The golden files that are sent. The consumers' tests create what these refer to.
     private static final List<String> SAMPLES =

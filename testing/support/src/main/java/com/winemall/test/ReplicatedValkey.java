@@ -30,7 +30,7 @@ import org.springframework.util.FileSystemUtils;
 
 /// Processes of `valkey-server` with replicas, which accept only TLS and a password.
 ///
-/// A fault hits the primary that has a given key. The key matters only in cluster mode.
+/// A failure hits the primary that has a given key. The key matters only in cluster mode.
 public final class ReplicatedValkey implements AutoCloseable {
 
     /// The condition for JUnit's `@EnabledIf`.
@@ -39,7 +39,7 @@ public final class ReplicatedValkey implements AutoCloseable {
     /// How soon after a fault the shop has to work again. It includes the election of a primary.
     public static final Duration RECOVERY_MAX = Duration.ofSeconds(17);
 
-    /// The sentinels and the cluster give up on a silent primary after this time, which
+    /// The sentinels and the cluster fail over from an unresponsive primary after this time, which
     /// `docs/operations/operations.md` recommends.
     private static final int DOWN_AFTER_MILLIS = 5_000;
 
@@ -121,7 +121,7 @@ public final class ReplicatedValkey implements AutoCloseable {
         }
     }
 
-    /// Promotes the replica and gives it the one address. The old primary is not told.
+    /// Promotes the replica and gives it the one address. The old primary is not notified.
     public void promoteReplica() {
         var old = shards.getFirst();
         old.replica().ask("REPLICAOF NO ONE");
@@ -350,7 +350,7 @@ public final class ReplicatedValkey implements AutoCloseable {
                 case '$' ->
                         new String(
                                 replies.readNBytes(Integer.parseInt(text)), StandardCharsets.UTF_8);
-                default -> throw new IOException("Valkey answered: " + text);
+                default -> throw new IOException("Valkey replied: " + text);
             };
         }
     }

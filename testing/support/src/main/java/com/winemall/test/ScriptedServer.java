@@ -19,8 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/// Stands in for a company's HTTP interface: gives the answers that a test wrote, and keeps the
-/// requests.
+/// Stubs a provider's HTTP API: returns the responses that a test has scripted, and records the requests.
 public final class ScriptedServer implements AutoCloseable {
 
     private static final int SILENT = 0;
@@ -48,19 +47,19 @@ public final class ScriptedServer implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /// Adds an answer. The last one is repeated.
+    /// Adds a response. The last one is repeated.
     ///
     /// @param request method and path, such as `GET /payments/1`
     public void answer(String request, int status, String body) {
         answers.computeIfAbsent(request, _ -> new ArrayDeque<>()).add(new Answer(status, body));
     }
 
-    /// Requests are received and never answered.
+    /// Requests are received and get no response.
     public void keepSilent(String request) {
         answer(request, SILENT, "");
     }
 
-    /// The answer begins with 200, and the connection is closed before its body is complete.
+    /// The response begins with 200, and the connection is closed before its body is complete.
     public void breakOff(String request) {
         answer(request, BROKEN_OFF, "{");
     }
@@ -87,7 +86,7 @@ public final class ScriptedServer implements AutoCloseable {
             exchange.sendResponseHeaders(200, body.length + 1L);
             exchange.getResponseBody().write(body);
             exchange.getResponseBody().flush();
-            throw new IOException("broken off, as the test wants");
+            throw new IOException("truncated, as scripted");
         }
         exchange.sendResponseHeaders(
                 answer.status() == SILENT ? 503 : answer.status(), body.length);
@@ -99,7 +98,7 @@ public final class ScriptedServer implements AutoCloseable {
     private Answer next(String request) {
         var scripted = answers.get(request);
         if (scripted == null) {
-            return new Answer(501, "{\"type\":\"no answer for " + request + "\"}");
+            return new Answer(501, "{\"type\":\"no response scripted for " + request + "\"}");
         }
         synchronized (scripted) {
             return scripted.size() > 1 ? scripted.removeFirst() : scripted.getFirst();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// A clock that tests advance. No shipped program contains it.
+/// A clock that tests advance. No shipped artifact contains it.
 public final class TestClock extends Clock {
 
     /// Runs like the machine's clock, and is ahead of it by all advances so far. It is the time of

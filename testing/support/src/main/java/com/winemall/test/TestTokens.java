@@ -84,7 +84,7 @@ public final class TestTokens {
         return signed(KEY, claims(id, List.of("CUSTOMER", role), TestClock.now().plus(LIFETIME)));
     }
 
-    /// Of a program with an API key, which is not a customer.
+    /// Of an integration with an API key, which is not a customer.
     public static String apiKey(CustomerId id, String... roles) {
         var claims = claims(id, List.of(roles), TestClock.now().plus(LIFETIME));
         return signed(KEY, new JWTClaimsSet.Builder(claims).claim("name", "Till (API)").build());

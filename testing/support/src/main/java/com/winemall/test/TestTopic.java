@@ -81,7 +81,7 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
         if (consumer == null) {
             consumer =
                     new KafkaConsumer<>(
-                            // A partition that the fetch under way leaves out has to wait for its
+                            // A partition that the in-flight fetch leaves out has to wait for its
                             // end.
                             Map.of(
                                     "bootstrap.servers",
@@ -118,7 +118,7 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
                 headers(id, Topic.nameOf(message.getClass())));
     }
 
-    /// Sends all messages before it waits for the broker, so that they arrive like a rush.
+    /// Sends all messages before it waits for the broker, so that they arrive as a burst.
     public void sendAll(Collection<? extends M> messages) {
         messages.stream()
                 .map(message ->
@@ -239,7 +239,7 @@ public final class TestTopic<M extends Message> implements AutoCloseable {
                 Objects.requireNonNull(record.headers().lastHeader(name), name).value(), UTF_8);
     }
 
-    /// Does not wait for the fetch that is under way, because the consumer commits nothing.
+    /// Does not wait for the in-flight fetch, because the consumer commits nothing.
     @Override
     public synchronized void close() {
         if (consumer != null) {

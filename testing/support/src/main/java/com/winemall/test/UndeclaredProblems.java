@@ -11,7 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Fails a test during which an operation has answered with a problem code that it does not
+/// Fails a test during which an operation has responded with a problem code that it does not
 /// declare. As an appender, which `logback-test.xml` installs, it collects the lines of the
 /// starter's `UndeclaredProblemLog`.
 public final class UndeclaredProblems extends AppenderBase<ILoggingEvent>

@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /// Kills the servers and the process of all services during orders, payments and a sale. `.ci/run`
-/// runs the first two; the rush inherits the tag `nightly`.
+/// runs the first two; the flash sale inherits the tag `nightly`.
 @Tag(OpenMall.ONE_PROCESS)
 class AllInOneKillIT {
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A crowd of open pages on two gateways and two instances of order-service. One gateway is killed
+/// Thousands of open pages on two gateways and two instances of order-service. One gateway is killed
 /// ten seconds before the start. Two cores carry these nine processes and 2,000 pages; on a larger
 /// machine, try `-Dmall.pages=10000`.
 @Tag("nightly")
@@ -57,7 +57,7 @@ class CrowdIT {
                             CompletableFuture.delayedExecutor(untilKill, TimeUnit.MILLISECONDS));
 
             assertThat(bench.run(plan, false))
-                    .as("all pages got their answer, and the winners paid")
+                    .as("all pages got a response, and the winners paid")
                     .isTrue();
 
             assertThat(killed).isCompleted();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(OpenMall.ONE_PROCESS)
 class DocumentedCommandsIT {
 
-    /// Makes each call of curl print its status after its answer.
+    /// Makes each call of curl print its status after its response.
     private static final String CURL_WITH_STATUS =
             "curl() { command curl --silent --write-out '\\nHTTP %{http_code}\\n' \"$@\"; }\n";
 
@@ -108,7 +108,7 @@ class DocumentedCommandsIT {
         return find("HTTP (\\d+)", output);
     }
 
-    /// Leaves out the definitions of `ask` and `post`, and pipelines, which hide their answers.
+    /// Leaves out the definitions of `ask` and `post`, and pipelines, which hide their responses.
     private static Stream<String> callsOfTheRunbook() throws IOException {
         return Stream.concat(
                         commands("operations/runbook.md"),

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Calls every operation of `docs/reference/openapi.yaml` with random requests that are valid by
-/// it. The shop may refuse them, but must not fail. `-Dmall.seed` and `-Dmall.rounds` try other and
+/// it. The shop may reject them, but must not fail. `-Dmall.seed` and `-Dmall.rounds` try other and
 /// more requests.
 @Tag(OpenMall.ONE_PROCESS)
 class EveryOperationIT {
@@ -95,7 +95,7 @@ class EveryOperationIT {
                 }
             }
         }
-        OpenMall.OUT.println("answers by status: " + statuses);
+        OpenMall.OUT.println("responses by status: " + statuses);
 
         assertThat(failures).isEmpty();
         assertThat(statuses.get(200))

@@ -52,7 +52,7 @@ class FailoverIT {
 
     @BeforeEach
     void open() {
-        // After PostgreSQL has restarted, a service can still refuse a call with a dead connection.
+        // After PostgreSQL has restarted, a service can still reject a call with a dead connection.
         offers = new OfferClient(MALL.client().patient(), MALL.admin());
         customers = CustomerFactory.make(10, MALL.admin());
     }
@@ -400,7 +400,7 @@ class FailoverIT {
         return MALL.client().post(path, customer.accessToken(), body);
     }
 
-    /// Repeats the request while the shop has no connections, or has not opened again.
+    /// Retries the request while the shop has no connections, or has not opened again.
     private JsonNode request(Customer customer, String path, Object body, int... statuses) {
         var headers = Map.of("Idempotency-Key", UUID.randomUUID().toString());
         return soon().until(
@@ -414,7 +414,7 @@ class FailoverIT {
 
     // What has to be true.
 
-    /// The cellar tries all the time to ship the refunded order, and no operator asks for an audit.
+    /// The cellar tries all the time to ship the refunded order, and no operator requests an audit.
     private void assertStaysUntilTheAuditHoldsIt(Placed refunded, Placed other) {
         var first = soon().until(() -> ship(other), it -> it.status() < 500);
         assertThat(first.expect(409).body().get("code").asString()).isEqualTo("SHIPPING_STOPPED");

@@ -19,7 +19,7 @@ import java.util.List;
 /// @param directory the output directory for the client's sources
 record GeneratedClient(Path description, Path directory, URI shop) {
 
-    /// What a program does with a field of an answer that the description lacks.
+    /// What a client does with a field of a response that the description lacks.
     enum UnknownFields {
         FAIL,
         IGNORE

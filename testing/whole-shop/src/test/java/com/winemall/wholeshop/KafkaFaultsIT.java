@@ -221,7 +221,7 @@ class KafkaFaultsIT {
         var emails = emailsToOrAbout(recipients, "Replayed");
         assertThat(emails).isNotEmpty();
 
-        // Copies are new records, so the consumers answer them. Their effects have keys, though.
+        // Copies are new records, so the consumers reply to them. Their effects have keys, though.
         kafka.sendAgain(kafka.recordsFrom(start));
         awaitQuiet();
 
@@ -319,7 +319,7 @@ class KafkaFaultsIT {
         return id;
     }
 
-    /// Staff lower the price twice by the same amount, and the customer announces a return.
+    /// Staff lower the price twice by the same amount, and the customer requests a withdrawal.
     private String shipAndRefund(String order, Customer customer, String wine) {
         staff(
                 order,
@@ -451,7 +451,7 @@ class KafkaFaultsIT {
         return rows;
     }
 
-    /// Leaves out where the answers to copied records are noted: in the saga's log, and as the
+    /// Leaves out where the replies to copied records are stored: in the saga's log, and as the
     /// version of the last outcome that an order has seen, which is a change with a number.
     private static List<String> withoutAnswers(List<String> rows) {
         return rows.stream()

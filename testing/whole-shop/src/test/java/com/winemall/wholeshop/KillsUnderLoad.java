@@ -90,7 +90,7 @@ abstract class KillsUnderLoad {
                 killAndStart(victims, placed, PLACED_BEFORE_A_KILL);
                 scenarios = placing.join();
             } finally {
-                // After a failure, stops the requests that are still repeated.
+                // After a failure, stops the requests that are still retried.
                 threads.shutdownNow();
             }
         }
@@ -275,7 +275,7 @@ abstract class KillsUnderLoad {
         static Crowd gather() {
             var customers = CustomerFactory.make(CUSTOMERS, admin);
             var offers = new OfferClient(mall, admin);
-            var campaign = offers.campaign("Crowd", CUSTOMERS);
+            var campaign = offers.campaign("Load", CUSTOMERS);
             var coupons =
                     customers.stream()
                             .collect(
@@ -371,7 +371,7 @@ abstract class KillsUnderLoad {
             };
         }
 
-        /// Repeats the request with the same idempotency key until the order is accepted, as a page
+        /// Retries the request with the same idempotency key until the order is accepted, as a page
         /// does.
         private static String place(Customer customer, Map<String, Object> body) {
             var key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
@@ -470,7 +470,7 @@ abstract class KillsUnderLoad {
                             .toArray(CompletableFuture[]::new));
         }
 
-        /// Repeats the payment until the order is paid.
+        /// Retries the payment until the order is paid.
         private static void pay(String order, Customer customer, List<String> cards) {
             long deadline = System.nanoTime() + TIMEOUT.toNanos();
             for (int i = 0; ; i++) {

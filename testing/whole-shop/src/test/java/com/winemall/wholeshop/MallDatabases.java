@@ -27,7 +27,7 @@ final class MallDatabases {
             }
             return column;
         } catch (SQLException e) {
-            throw new IllegalStateException(database + " has refused " + sql, e);
+            throw new IllegalStateException(database + " has rejected " + sql, e);
         }
     }
 }

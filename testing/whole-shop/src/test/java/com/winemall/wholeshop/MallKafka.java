@@ -94,9 +94,9 @@ final class MallKafka implements AutoCloseable {
         answer(admin.deleteRecords(all).all());
     }
 
-    /// Sets all consumers back while they run. Offsets can be changed only in an empty group, so
+    /// Resets all consumers' offsets while they run. Offsets can be changed only in an empty group, so
     /// the members are removed first. They join again at their next heartbeat, and if that comes
-    /// too soon, the attempt is repeated.
+    /// too soon, it is retried.
     void rewindTo(Map<TopicPartition, Long> start) {
         groups(group -> !committed(group).isEmpty()).parallelStream()
                 .forEach(group ->
@@ -167,7 +167,7 @@ final class MallKafka implements AutoCloseable {
         try {
             return future.get();
         } catch (ExecutionException | InterruptedException e) {
-            throw new IllegalStateException("Kafka has refused the request", e);
+            throw new IllegalStateException("Kafka has rejected the request", e);
         }
     }
 

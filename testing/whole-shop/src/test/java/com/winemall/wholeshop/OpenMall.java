@@ -141,7 +141,7 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
         return eventually(TIMEOUT);
     }
 
-    /// Also repeats after error responses: a part that was just started may still have to reconnect
+    /// Also retries after error responses: a part that was just started may still have to reconnect
     /// to another one.
     static ConditionFactory eventually(Duration timeout) {
         return await().atMost(timeout)

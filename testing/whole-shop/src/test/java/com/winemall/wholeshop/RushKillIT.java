@@ -97,9 +97,9 @@ class RushKillIT {
     void confirmed_admissions_survive_the_kill_of_any_part(Blow blow) throws InterruptedException {
         var customers = CustomerFactory.make(CROWD, MALL.admin());
         var offers = new OfferClient(MALL.client(), MALL.admin());
-        var wine = offers.wine("Rushed", UNITS);
-        var sale = "/api/sales/" + offers.release("Rush", wine, UNITS, Map.of("hasWaitlist", true));
-        var campaign = "/api/coupon-campaigns/" + offers.campaign("Rush", COUPONS);
+        var wine = offers.wine("Flash sale", UNITS);
+        var sale = "/api/sales/" + offers.release("Flash sale", wine, UNITS, Map.of("hasWaitlist", true));
+        var campaign = "/api/coupon-campaigns/" + offers.campaign("Flash sale", COUPONS);
         var answers = new CountDownLatch(ANSWERS_BEFORE_THE_BLOW);
         var entries = new Clicks(sale + "/entries", answers);
         var claims = new Clicks(campaign + "/claims", answers);
@@ -112,14 +112,14 @@ class RushKillIT {
                 assertThat(answers.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)).isTrue();
                 int answered = entries.told.size() + claims.told.size();
                 blow.strike();
-                OUT.println(blow + " after " + answered + " answers");
+                OUT.println(blow + " after " + answered + " responses");
                 await().atMost(TIMEOUT).until(() -> entries.areOver() && claims.areOver());
             } finally {
                 threads.shutdownNow();
             }
         }
         OUT.println(
-                "%s: %d clicks answered in %.1f s; sale %s, campaign %s"
+                "%s: %d clicks completed in %.1f s; sale %s, campaign %s"
                         .formatted(
                                 blow,
                                 entries.told.size() + claims.told.size(),
@@ -175,7 +175,7 @@ class RushKillIT {
                 .containsExactlyElementsOf(oneTo(waiting.size()));
     }
 
-    /// The customer's number, which has to be the same in all answers.
+    /// The customer's number, which has to be the same in all responses.
     private static long number(String me, Told told) {
         long number = get(me, told.customer()).get("number").asLong();
         if (told.text("outcome").equals("ADMITTED")) {
@@ -248,12 +248,12 @@ class RushKillIT {
             return told.size() == CROWD * CLICKS;
         }
 
-        /// Number of answers by outcome.
+        /// Number of responses by outcome.
         Map<String, Long> counts() {
             return told.stream().collect(groupingBy(Told::answer, TreeMap::new, counting()));
         }
 
-        /// The answers that contain this field, by customer id. All answers to one customer must
+        /// The responses that contain this field, by customer id. All responses to one customer must
         /// agree.
         Map<String, Told> thoseWith(String field) {
             Map<String, Told> each = new TreeMap<>();
@@ -268,7 +268,7 @@ class RushKillIT {
             return each;
         }
 
-        /// Repeats the request with the same idempotency key until there is an answer, as a page
+        /// Retries the request with the same idempotency key until there is a response, as a page
         /// does.
         private void click(Customer customer) {
             var key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
@@ -300,7 +300,7 @@ class RushKillIT {
         return answer.body().path("code").asString("").equals("ALREADY_ENTERED");
     }
 
-    /// The answer to one request.
+    /// The response to one request.
     private record Told(Customer customer, JsonNode body) {
 
         String text(String field) {

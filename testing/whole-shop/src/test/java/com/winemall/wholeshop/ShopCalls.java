@@ -20,8 +20,8 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
 
-/// What customers and an administrator do through the API, which has the same calls in each
-/// version. No request is repeated after an error. An order is named by its path.
+/// What customers and an administrator do through the API, which has the same operations in each
+/// version. No request is retried after an error. An order is named by its path.
 final class ShopCalls {
 
     static final String TRACKING_NUMBER = "640012345678";
@@ -43,8 +43,7 @@ final class ShopCalls {
     private final Iterator<Customer> customers;
     private String admin;
 
-    /// Creates all customers at once, because only the first instance of user-service is asked for
-    /// them.
+    /// Creates all customers at once, because only the first instance of user-service can create them.
     ShopCalls(MallClient client) {
         this.client = client;
         logIn();

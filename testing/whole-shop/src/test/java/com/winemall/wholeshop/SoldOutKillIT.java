@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Two gateways have their backlogs refused in bulk (ADR 51), while the winners click again, a
+/// Two gateways have their backlogs rejected in bulk (ADR 51), while the winners click again, a
 /// bottle comes back, and order-service is killed.
 @Tag("nightly")
 class SoldOutKillIT {
@@ -34,7 +34,7 @@ class SoldOutKillIT {
     private static final int BOTTLES = 10;
     private static final int LOSERS = 700;
 
-    /// Only about 250 entries with this body fit a batch, so a small crowd leaves a backlog.
+    /// Only about 250 entries with this body fit a batch, so a few hundred entries leave a backlog.
     private static final Map<String, Object> BODY =
             Map.of("quantity", 1, "padding", "x".repeat(2_800));
 
@@ -70,7 +70,7 @@ class SoldOutKillIT {
         var orders = outcomes(click(winners));
         assertThat(orders).doesNotHaveDuplicates().doesNotContain("SOLD_OUT");
         // A gateway that has just started would need longer than a batch's timeout to queue a
-        // crowd.
+        // burst.
         assertThat(outcomes(click(CustomerFactory.make(LOSERS, MALL.admin()))))
                 .containsOnly("SOLD_OUT");
 
@@ -102,7 +102,7 @@ class SoldOutKillIT {
                     seen.addAll(outcomes(click(losers)));
                     return seen.size() > 1;
                 });
-        assertThat(seen).as("the refusal, and one new order").hasSize(2).contains("SOLD_OUT");
+        assertThat(seen).as("the rejection, and one new order").hasSize(2).contains("SOLD_OUT");
         assertThat(historySize("ADMITTED")).isEqualTo(BOTTLES + 1);
         MALL.auditHolds();
     }

@@ -81,7 +81,7 @@ final class Standby implements AutoCloseable {
                 var statement = connection.createStatement()) {
             return statement.execute(sql) && statement.getResultSet().next();
         } catch (SQLException e) {
-            throw new IllegalStateException("the standby has refused " + sql, e);
+            throw new IllegalStateException("the standby has rejected " + sql, e);
         }
     }
 }

@@ -62,7 +62,7 @@ final class SteadyOrders implements AutoCloseable {
         return new SteadyOrders(mall, customers, wine, rate);
     }
 
-    /// Stops placing orders, and returns when all requests have an answer.
+    /// Stops placing orders, and returns when all requests have a response.
     void end() {
         ticks.cancel(false);
         clock.close();
@@ -91,12 +91,12 @@ final class SteadyOrders implements AutoCloseable {
         }
     }
 
-    /// Requests without the expected answer.
+    /// Requests without the expected response.
     Collection<Failed> failed() {
         return failed;
     }
 
-    /// Repeats the orders that got no answer, with their idempotency keys.
+    /// Retries the orders that got no response, with their idempotency keys.
     void placeLost() {
         lost.forEach(it -> place(it.customer(), it.key()));
     }
@@ -125,7 +125,7 @@ final class SteadyOrders implements AutoCloseable {
     String figures() {
         List<Long> sorted = new ArrayList<>(nanos);
         Collections.sort(sorted);
-        return "%d orders placed, %d requests failed; an order is answered within %s (p50), %s (p99), %s at most"
+        return "%d orders placed, %d requests failed; order latency %s (p50), %s (p99), %s at most"
                 .formatted(
                         placed.size(),
                         failed.size(),

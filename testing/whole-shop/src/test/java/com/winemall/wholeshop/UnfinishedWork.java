@@ -271,7 +271,7 @@ final class UnfinishedWork {
         };
     }
 
-    /// The receiver refuses an event for as long as the condition holds.
+    /// The receiver rejects an event for as long as the condition holds.
     Rest webhookThatFailsWhile(BooleanSupplier isFailing) throws IOException {
         List<WebhookCall> calls = new CopyOnWriteArrayList<>();
         var receiver =
@@ -356,7 +356,7 @@ final class UnfinishedWork {
         };
     }
 
-    /// @param answer the status with which the receiver has answered
+    /// @param answer the status with which the receiver has responded
     private record WebhookCall(
             String id, String timestamp, String signature, String body, int answer) {
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The previous release is updated to the present build and taken back again, one service after the
+/// The previous release is upgraded to the present build and rolled back, one service after the
 /// other, while customers order.
 @Tag("nightly")
 @Tag("update")
@@ -87,7 +87,7 @@ class UpdateIT {
         for (var service : orderOfUpdates().reversed()) {
             mall.start(mall.previous(service));
             mall.handOver(service, mall.present(service), mall.previous(service));
-            assertShopWorks(service + " was taken back");
+            assertShopWorks(service + " was rolled back");
         }
 
         orders.end();

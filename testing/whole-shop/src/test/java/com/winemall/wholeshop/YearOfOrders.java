@@ -102,7 +102,7 @@ record YearOfOrders(String order, String customer, String release) {
                 """);
     }
 
-    /// 20,000 bottles sold, 10,000 customers waitlisted in vain, and 90,000 refusals.
+    /// 20,000 bottles sold, 10,000 customers waitlisted in vain, and 90,000 rejections.
     private void fillRelease() throws SQLException {
         execute(
                 "orders",

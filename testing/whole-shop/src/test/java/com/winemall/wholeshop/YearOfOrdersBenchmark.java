@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
-/// Times the calls behind each page of the console. The target is for two idle cores.
+/// Times the requests behind each page of the console. The target is for two idle cores.
 class YearOfOrdersBenchmark extends YearOfOrdersIT {
 
     private static final Duration TARGET = Duration.ofSeconds(1);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Opens each page of the console in a mall with 100,000 orders. [YearOfOrdersBenchmark] times the
-/// calls that the pages make.
+/// requests that the pages make.
 ///
 /// Runs last, by its name: the mall's audit does not hold afterwards.
 @Tag(OpenMall.ONE_PROCESS)
@@ -232,7 +232,7 @@ class YearOfOrdersIT {
                         status::equals);
     }
 
-    /// @return the id in the answer
+    /// @return the id in the response
     private static String post(String path, String token, Object body) {
         return MALL.client()
                 .post(path, token, body)
@@ -293,7 +293,7 @@ class YearOfOrdersIT {
         }
     }
 
-    /// The tests before this one leave orders of deleted accounts, for whose names the pages ask.
+    /// The tests before this one leave orders of deleted accounts, whose names the pages request.
     private static int statusOf(String call) {
         var user = USER.matcher(call);
         try {

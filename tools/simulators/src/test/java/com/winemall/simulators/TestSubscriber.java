@@ -33,7 +33,7 @@ public final class TestSubscriber implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /// Answers the next message with this status.
+    /// Responds to the next message with this status.
     public void refuse(int status) {
         refusals.add(status);
     }

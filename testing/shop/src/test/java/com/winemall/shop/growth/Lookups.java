@@ -127,7 +127,7 @@ final class Lookups {
             return schema.findPath("enum").valueStream().map(JsonNode::asString).toList();
         }
         if (type.contains("boolean")) {
-            // An exact total has to count every row, so the pages do not ask for one.
+            // An exact total has to count every row, so the pages do not request one.
             return name.equals("exactTotal") ? List.of("false") : List.of("true", "false");
         }
         return type.contains("integer") ? List.of("2") : examplesOf(name);

@@ -76,7 +76,7 @@ final class OrderHistory {
     }
 
     /// Makes the next incremental audit check the originals, however long the test has run. It
-    /// forgets the findings about the copies, which it would recheck in full.
+    /// deletes the findings about the copies, which it would recheck in full.
     void rewindAudit() {
         execute("order-orchestrator", "delete from audit_finding");
         execute("order-orchestrator", "update shop_audit set checked_until = '%s'".formatted(end));

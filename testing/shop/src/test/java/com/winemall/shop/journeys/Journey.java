@@ -47,7 +47,7 @@ abstract class Journey {
         return shop.ledger().refunded() - before.refunded();
     }
 
-    /// Returns the outcome of an entry or a claim, or the code of any refusal.
+    /// Returns the outcome of an entry or a claim, or the code of any rejection.
     static String outcomeOf(Answer answer) {
         return answer.body().path(answer.status() < 400 ? "outcome" : "code").asString("");
     }

@@ -182,7 +182,7 @@ class ComposeIT {
         return CompletableFuture.allOf(orders.toArray(CompletableFuture[]::new));
     }
 
-    /// Repeats the request with the same idempotency key until the order is accepted, as a page
+    /// Retries the request with the same idempotency key until the order is accepted, as a page
     /// does.
     private static String place(Customer customer, String wine, UUID key) {
         var body = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));

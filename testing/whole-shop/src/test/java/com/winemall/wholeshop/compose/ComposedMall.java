@@ -97,8 +97,8 @@ final class ComposedMall {
     static void assumeEngine() {
         assumeTrue(
                 "containers".equals(System.getProperty("winemall.test.backends")),
-                "containers were not asked for; -Pcontainers does");
-        assumeTrue(answers("docker", "version"), "no Docker engine answers");
+                "Run with -Pcontainers to test with containers");
+        assumeTrue(answers("docker", "version"), "no Docker engine is running");
         assumeTrue(answers("docker", "compose", "version"), "docker has no compose");
     }
 

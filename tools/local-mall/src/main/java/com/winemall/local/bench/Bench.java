@@ -51,7 +51,7 @@ public final class Bench {
         this.out = out;
     }
 
-    /// Measures placed orders, from the request at the gateway to the answer with the saga's
+    /// Measures placed orders, from the request at the gateway to the response with the saga's
     /// outcome.
     ///
     /// @param warmup orders placed before the measurement
@@ -83,7 +83,7 @@ public final class Bench {
         }
     }
 
-    /// Measures paid orders, from the request at the gateway to the answer that the money was
+    /// Measures paid orders, from the request at the gateway to the response that the money was
     /// captured.
     ///
     /// @param warmup orders paid before the measurement

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What a customer asks for at a sale.
+/// What a customer requests at a sale.
 ///
 /// @param quantities bottles by the wine's id, in the order of the sale's wines
 public record Choice(Sale sale, Map<String, Integer> quantities, boolean acceptsFewer) {
@@ -53,7 +53,7 @@ public record Choice(Sale sale, Map<String, Integer> quantities, boolean accepts
                 .collect(joining(",", "\"items\":[", "],\"acceptsFewer\":" + acceptsFewer));
     }
 
-    /// A script with which a browser remembers this choice, as it does after an earlier visit.
+    /// A script with which a browser stores this choice, as it does after an earlier visit.
     public String script() {
         var chosen = Map.of("quantities", quantities, "acceptsFewer", acceptsFewer);
         return "localStorage['chosen:%s'] = '%s'"

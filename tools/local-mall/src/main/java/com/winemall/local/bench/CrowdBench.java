@@ -28,7 +28,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/// Measures a release or a coupon campaign as a crowd of open pages causes it. The pages arrive
+/// Measures a release or a coupon campaign under the load of thousands of open pages. The pages arrive
 /// until shortly before the start, and all click in its first second. One in ten wins, and the
 /// winners of a release pay. Each page is a [Visit], except for three in a real browser.
 public final class CrowdBench {
@@ -76,16 +76,16 @@ public final class CrowdBench {
         var customers = CustomerFactory.withLogins(visitors.pages(), visitors.refreshing(), admin);
         int units = Math.ceilDiv(visitors.pages(), PAGES_PER_UNIT);
         var start = Instant.now().plus(visitors.lead()).truncatedTo(ChronoUnit.SECONDS);
-        var name = "Crowd " + start;
+        var name = "Load " + start;
         var wines =
                 IntStream.range(0, kind == Sale.Kind.RELEASE ? wineCount : 0)
-                        .mapToObj(it -> offers.wine("Crowd " + it, units))
+                        .mapToObj(it -> offers.wine("Load " + it, units))
                         .toList();
         var id =
                 switch (kind) {
                     case RELEASE ->
                             offers.plannedOffer(
-                                    "Crowd",
+                                    "Load",
                                     wines,
                                     units,
                                     wineCount > 1 ? Choice.LIMIT : 1,
@@ -101,7 +101,7 @@ public final class CrowdBench {
     ///
     /// @param measuresMemory whether to force a GC in the services before the pages connect and
     ///   before they click
-    /// @return whether every page was open at the start and got its answer, and exactly the units
+    /// @return whether every page was open at the start and got its response, and exactly the units
     ///   were won
     public boolean run(Plan plan, boolean measuresMemory) {
         var sale = plan.sale();

@@ -41,7 +41,7 @@ record DatabaseWrites(long walBytes, long transactions) {
         }
     }
 
-    /// Claiming the benchmark's coupons is a rush, so their events wait in the outbox for some
+    /// Claiming the benchmark's coupons is a burst, so their events wait in the outbox for some
     /// seconds without any writes.
     private static boolean isOutboxEmpty(Connection connection) throws SQLException {
         try (var statement = connection.createStatement();

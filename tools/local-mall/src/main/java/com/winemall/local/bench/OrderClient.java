@@ -28,7 +28,7 @@ final class OrderClient implements AutoCloseable {
     private static final int OK = 200;
     private static final int ACCEPTED = 202;
 
-    /// The first characters of an order in an answer.
+    /// The first characters of an order in a response.
     private static final String ID = "{\"id\":\"";
 
     private static final int ID_LENGTH = 36;
@@ -84,7 +84,7 @@ final class OrderClient implements AutoCloseable {
         return true;
     }
 
-    /// Unexpected answers since the last call, with the number of each.
+    /// Unexpected responses since the last call, with the number of each.
     Map<String, Integer> wrongAnswers() {
         Map<String, Integer> answers = new TreeMap<>(wrong);
         wrong.clear();
@@ -124,7 +124,7 @@ final class OrderClient implements AutoCloseable {
         }
     }
 
-    /// @param body the error, if there was no answer
+    /// @param body the error, if there was no response
     private record Answer(int status, String body) {
 
         private static final Pattern WORDS =
@@ -142,7 +142,7 @@ final class OrderClient implements AutoCloseable {
             return body.contains("\"status\":\"" + orderStatus + "\"");
         }
 
-        /// The status and the codes in the answer, without ids, so that equal answers are counted
+        /// The status and the codes in the response, without ids, so that equal responses are counted
         /// together.
         String inShort() {
             if (status == NO_ANSWER) {

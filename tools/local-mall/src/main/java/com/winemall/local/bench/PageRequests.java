@@ -29,7 +29,7 @@ final class PageRequests {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     /// A browser notices at once that the gateway has closed an idle connection. This class has no
-    /// thread for that, and looks at this interval.
+    /// thread for that, and checks at this interval.
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(15);
 
     /// The cookies that the gateway reads on every path.

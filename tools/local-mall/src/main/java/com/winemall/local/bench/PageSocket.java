@@ -37,7 +37,7 @@ final class PageSocket implements AutoCloseable {
         this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1024));
     }
 
-    /// @throws IOException also if the gateway refuses it
+    /// @throws IOException also if the gateway rejects it
     static PageSocket open(Network network, String cookies) throws IOException {
         var opened = new PageSocket(network.connect());
         try {
@@ -79,7 +79,7 @@ final class PageSocket implements AutoCloseable {
         write(TEXT, text.getBytes(UTF_8));
     }
 
-    /// Waits for a text frame, and answers pings meanwhile.
+    /// Waits for a text frame, and replies to pings meanwhile.
     ///
     /// @param until the deadline, in epoch milliseconds
     /// @return null if the time is over

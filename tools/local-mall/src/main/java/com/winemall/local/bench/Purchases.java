@@ -56,7 +56,7 @@ final class Purchases implements IntPredicate {
         return paid * OfferClient.PRICE - Math.min(paid, coupons.size()) * OfferClient.DISCOUNT;
     }
 
-    /// From the payment request to the answer PREPARING.
+    /// From the payment request to the response PREPARING.
     String latencies() {
         return "%8.1f ms p50, %.1f ms p99"
                 .formatted(

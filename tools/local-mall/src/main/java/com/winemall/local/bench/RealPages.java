@@ -158,10 +158,10 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
                                         "returnByValue",
                                         true))
                         .at("/result/value");
-        if (!seen.has("answered")) {
+        if (!seen.has("responded")) {
             throw new IllegalStateException("a page in Chromium showed no result");
         }
-        results.answers.add(seen.path("answered").asLong() - clickAt);
+        results.answers.add(seen.path("responded").asLong() - clickAt);
         if (seen.has("won")) {
             results.wins.add(seen.path("won").asLong() - clickAt);
         }

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// What the pages of a crowd have seen.
+/// What the simulated buyers have observed.
 final class Results {
 
     final Times logins = new Times();
@@ -26,7 +26,7 @@ final class Results {
     /// What went wrong for a customer, and how often.
     final Map<String, Integer> errors = new ConcurrentSkipListMap<>();
 
-    /// What a page got over by itself, and how often.
+    /// What a page recovered from by itself, and how often.
     final Map<String, Integer> setbacks = new ConcurrentSkipListMap<>();
 
     void error(String what) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A release or a coupon campaign that a crowd waits for.
+/// A release or a coupon campaign that buyers wait for.
 ///
 /// @param wines the ids of the release's wines; empty for a campaign
 /// @param units bottles of each wine, or coupons
@@ -24,12 +24,12 @@ public record Sale(
         return wines.size() > 1;
     }
 
-    /// The address of the page on which the crowd waits.
+    /// The address of the page on which buyers wait.
     public String page() {
         return isRelease() ? "/sales/" + id : "/coupons";
     }
 
-    /// The answer of the API that this page watches.
+    /// The API resource that this page subscribes to.
     String state() {
         return isRelease() ? "/api/sales/" + id : "/api/coupon-campaigns?size=100";
     }
@@ -38,7 +38,7 @@ public record Sale(
         return isRelease() ? state() + "/entries" : "/api/coupon-campaigns/" + id + "/claims";
     }
 
-    /// The answers that the page needs to show. It asks for those that are not in its document.
+    /// The API resources that the page needs. It fetches those that are not in its document.
     List<String> answers() {
         return isRelease()
                 ? Stream.concat(

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One tab of a browser, which does what the code in `frontend/…/common` does for every page: it
-/// repeats requests, keeps a connection open, and polls while there is none. Times are in
+/// retries requests, keeps a connection open, and polls while there is none. Times are in
 /// milliseconds since 1970.
 final class Tab implements AutoCloseable {
 
@@ -21,7 +21,7 @@ final class Tab implements AutoCloseable {
     private static final long POLL_PACE = 5_000;
     private static final Map<String, String> POLL = Map.of("Priority", "u=7");
 
-    /// The benchmark gives up on a request that has failed so often.
+    /// The benchmark abandons a request that has failed so often.
     private static final int ATTEMPTS_MAX = 12;
 
     private final Network network;
@@ -59,7 +59,7 @@ final class Tab implements AutoCloseable {
         return call("GET", path, null, Map.of(), ATTEMPTS_MAX);
     }
 
-    /// Repeats the request while the shop is busy or away, and obeys `Retry-After`.
+    /// Retries the request while the shop is busy or away, and obeys `Retry-After`.
     ///
     /// @throws IllegalStateException if the customer would see an error
     Response call(
@@ -81,7 +81,7 @@ final class Tab implements AutoCloseable {
                             + path.replaceAll("[0-9a-f-]{36}|\\?.*", "…")
                             + " returned "
                             + response.status();
-            // The page leaves it to the customer to repeat a payment that has reached the provider.
+            // The page leaves it to the customer to retry a payment that has reached the provider.
             boolean isShown =
                     path.endsWith("/payment") && response.text().contains("PAYMENT_UNAVAILABLE");
             if (!response.isTemporary() || isShown || attempt == attempts) {

@@ -55,7 +55,7 @@ final class Visit {
     /// The first store, if the document has named one.
     private @Nullable String store;
 
-    /// The order may be pushed before the answer that names it.
+    /// The order may be pushed before the response that names it.
     private boolean isPayable;
 
     private boolean pollsPosition;
@@ -106,7 +106,7 @@ final class Visit {
 
     /// Refreshes the login as `session.ts` does: after a failure, the page goes on without a token.
     ///
-    /// @return when to repeat the request; 0 if it has succeeded
+    /// @return when to retry the request; 0 if it has succeeded
     private long refresh(String key, int attempt) {
         var response = tab.send("POST", "/api/session/refresh", "", Map.of("Idempotency-Key", key));
         if (response.status() / 100 == 2) {
@@ -132,7 +132,7 @@ final class Visit {
         inTurn("GET", "/api/users/me", null);
     }
 
-    /// Repeats a request as `useAuthRetry.tsx` does.
+    /// Retries a request as `useAuthRetry.tsx` does.
     private void inTurn(String method, String path, @Nullable String body) {
         long deadline = now() + LOGIN_PATIENCE;
         for (int attempt = 1; ; attempt++) {
@@ -153,7 +153,7 @@ final class Visit {
         }
     }
 
-    /// Presses the button, and waits for the answer and, after a win, until the order can be paid.
+    /// Presses the button, and waits for the response and, after a win, until the order can be paid.
     ///
     /// @param clickAt all times are measured from this moment, even if the generator is late
     /// @return the id of the order; null unless the customer has won a bottle
@@ -316,7 +316,7 @@ final class Visit {
                                 + "}",
                         Map.of("Idempotency-Key", order),
                         PAYMENT_ATTEMPTS);
-        // The payment is refused if the provider's webhook has come first.
+        // The payment is rejected if the provider's webhook has come first.
         boolean isRefused = answer.status() == 409;
         var status = field((isRefused ? tab.get(path) : answer).text(), "status");
         tab.connect(List.of("/api/holiday"));
@@ -349,7 +349,7 @@ final class Visit {
     }
 
     /// The first string of this name; empty if there is none. A JSON parser would take the
-    /// processors from the mall while the crowd is answered.
+    /// processors from the mall while it serves the buyers.
     private static String field(String json, String name) {
         var prefix = '"' + name + "\":\"";
         int start = json.indexOf(prefix) + prefix.length();

@@ -68,7 +68,7 @@ public final class MallClient {
                 .executor(Executors.newVirtualThreadPerTaskExecutor());
     }
 
-    /// Returns a client that repeats a refused request after its `Retry-After`, as the pages do.
+    /// Returns a client that retries a rejected request after its `Retry-After`, as the pages do.
     public MallClient patient() {
         return new MallClient(gateway, http, PATIENT_ATTEMPTS);
     }
@@ -152,7 +152,7 @@ public final class MallClient {
     /// Pays an order by card. If the shop has no store, it gives an address for the delivery.
     ///
     /// @param card a token of the simulated payment provider, such as `tok_ok`
-    /// @return the answer to the payment, or to the address if the shop did not take that
+    /// @return the response to the payment, or to the address if the shop did not take that
     public Answer pay(String orderPath, String token, String card) {
         var payment = Map.of("method", "CARD", "token", card);
         var answer = post(orderPath + "/payment", token, payment);
@@ -195,12 +195,12 @@ public final class MallClient {
         }
     }
 
-    /// Returns empty if the answer is final.
+    /// Returns empty if the response is final.
     private static OptionalLong secondsUntilRetry(Answer answer, HttpHeaders headers) {
         if (answer.status() < 400) {
             return OptionalLong.empty();
         }
-        // The gateway has given up on an earlier attempt, on which the service is still working.
+        // The gateway has timed out on an earlier attempt, on which the service is still working.
         if (answer.hasCode("REQUEST_IN_PROGRESS")) {
             return OptionalLong.of(1);
         }
@@ -228,12 +228,12 @@ public final class MallClient {
             throw new UnexpectedResponseException(this);
         }
 
-        /// Tells whether this is a problem answer with this code, such as `SOLD_OUT`.
+        /// Returns whether this is a problem response with this code, such as `SOLD_OUT`.
         public boolean hasCode(String problem) {
             return body.path("code").asString("").equals(problem);
         }
 
-        /// Reads the answer to `GET /api/audit`, and returns the rules that do not hold.
+        /// Reads the response to `GET /api/audit`, and returns the rules that do not hold.
         public List<JsonNode> brokenRules() {
             return expect(200).list().stream()
                     .filter(rule -> !rule.get("holds").asBoolean())

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
-/// Creates users through the gateway: each signs up and logs in, and repeats the request if there
+/// Creates users through the gateway: each signs up and logs in, and retries the request if there
 /// are too many.
 public final class SignUpClient {
 

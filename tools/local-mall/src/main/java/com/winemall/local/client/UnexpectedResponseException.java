@@ -1,6 +1,6 @@
 package com.winemall.local.client;
 
-/// An answer with another status than expected.
+/// A response with another status than expected.
 public final class UnexpectedResponseException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         })
 public final class DemoCommand implements Callable<Integer> {
 
-    /// Long enough for all customers of the sale to get an answer, and for the admitted to pay, on
+    /// Long enough for all customers of the sale to get a response, and for the admitted to pay, on
     /// a slow machine.
     private static final Duration RUSH_WINDOW = Duration.ofMinutes(3);
 

@@ -105,7 +105,7 @@ public final class Mall {
         Set<Long> counted = new HashSet<>();
         out().printf(
                         "%-22s %-9s %8s %12s %10s %9s%n",
-                        "part", "state", "pid", "port", "memory", "CPU");
+                        "component", "state", "pid", "port", "memory", "CPU");
         for (var part : Context.current().parts().all()) {
             var ports = part.ports().stream().map(String::valueOf).collect(joining(","));
             var process = part.process().orElse(null);
@@ -124,7 +124,7 @@ public final class Mall {
                             "%7d MB %7.1f s%n",
                             cost.residentBytes() / (1024 * 1024), cost.cpu().toMillis() / 1000.0);
         }
-        out().printf("%-22s %41d MB%n", "together", totalMemory / (1024 * 1024));
+        out().printf("%-22s %41d MB%n", "total", totalMemory / (1024 * 1024));
     }
 
     @Command(description = "Show the log of a service or server.")

@@ -2,7 +2,7 @@ package com.winemall.local.command;
 
 import java.time.Duration;
 
-/// Tells a part that starts slowly on a busy machine from one that stands still, by the CPU time it
+/// Distinguishes a part that starts slowly on a busy machine from a stalled one, by the CPU time it
 /// uses. A JVM that only waits for another part uses a little, too.
 final class Progress {
 

@@ -137,7 +137,7 @@ public final class AllocationDemo extends Demo {
         check("bottles on general sale", 0, stock(wine, "available"));
 
         check(
-                "a list of 500 bottles is refused",
+                "a list of 500 bottles is rejected",
                 409,
                 mall.put(sale("/allocations"), admin, list(_ -> 1)).status());
         mall.put(sale("/allocations"), admin, list(i -> i < 100 ? 2 : i < 195 ? 1 : 0)).expect(200);

@@ -36,7 +36,7 @@ public final class BallotDemo extends Demo {
     private static final int WINS_MAX = 2;
     private static final int AT_ONCE = 16;
 
-    /// A customer can ask for one bottle of the first wine, two of the second and three of the
+    /// A customer can request one bottle of the first wine, two of the second and three of the
     /// third.
     private static final List<Integer> BOTTLES = List.of(6, 11, 19);
 

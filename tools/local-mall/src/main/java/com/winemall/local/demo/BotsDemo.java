@@ -213,7 +213,7 @@ public final class BotsDemo extends Demo {
                 log.lines().filter(it -> it.contains("\"DRAWN\"")).count());
     }
 
-    /// Reads from the gateway's metrics how often each share and each total has refused a client.
+    /// Reads from the gateway's metrics how often each share and each total has rejected a client.
     private static Map<String, Long> refusals() {
         var metrics = new MallClient(URI.create("http://127.0.0.1:" + Parts.GATEWAY_METRICS_PORT));
         Map<String, Long> counts = new TreeMap<>();

@@ -34,7 +34,7 @@ public final class CouponDemo extends Demo {
     public boolean run() throws InterruptedException {
         step("%,d customers and a campaign of %d coupons.", CUSTOMERS, COUPONS);
         var customers = CustomerFactory.make(CUSTOMERS, admin);
-        var campaign = new OfferClient(mall, admin).campaign("Rush", COUPONS);
+        var campaign = new OfferClient(mall, admin).campaign("Flash sale", COUPONS);
 
         var rush = claimAtOnce(customers, campaign);
         var assigned = rush.withOutcome("ASSIGNED");

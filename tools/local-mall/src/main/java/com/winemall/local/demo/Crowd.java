@@ -114,7 +114,7 @@ final class Crowd {
 
     /// All customers pay.
     ///
-    /// @return how many were not refused
+    /// @return how many were not rejected
     int payAtOnce() throws InterruptedException {
         return atOnce(
                 "paid",

@@ -126,7 +126,7 @@ abstract class Demo {
         return checks.stream().map(text).mapToInt(String::length).max().orElse(0);
     }
 
-    /// The answer to an administrator's request.
+    /// The response to an administrator's request.
     JsonNode get(String path) {
         return get(path, admin);
     }
@@ -238,12 +238,12 @@ abstract class Demo {
         return order.body().path("status").asString("");
     }
 
-    /// Repeats a request while the shop is down.
+    /// Retries a request while the shop is down.
     static Answer persist(Supplier<Answer> request) {
         return persist(request, _ -> true);
     }
 
-    /// Repeats a request while the shop is down, and until the answer is final.
+    /// Retries a request while the shop is down, and until the response is final.
     static Answer persist(Supplier<Answer> request, Predicate<Answer> isFinal) {
         var deadline = Instant.now().plus(PATIENCE);
         while (Instant.now().isBefore(deadline)) {

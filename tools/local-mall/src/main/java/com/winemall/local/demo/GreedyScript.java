@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the local mall, from one address, for a little more than its share of what
+/// Requests from the local mall, from one address, a little more than its share of what
 /// `docs/operations/security.md` lists. Its requests are ordinary ones, and their number is fixed.
 final class GreedyScript implements AutoCloseable {
 
@@ -43,7 +43,7 @@ final class GreedyScript implements AutoCloseable {
 
     private static final int PATHS_PER_PAGE = 5;
 
-    /// Pages are opened just within the rate limit, so that it is the share that refuses them.
+    /// Pages are opened just within the rate limit, so that it is the share that rejects them.
     private static final Duration BETWEEN_PAGES = Duration.ofMillis(4);
 
     /// The gateway waits ten seconds for a body.
@@ -95,7 +95,7 @@ final class GreedyScript implements AutoCloseable {
         }
     }
 
-    /// Keeps requests under way until the script is closed.
+    /// Keeps requests in flight until the script is closed.
     ///
     /// @param release the path of a release in whose lottery its accounts have their lots
     void keepBusy(String release) {

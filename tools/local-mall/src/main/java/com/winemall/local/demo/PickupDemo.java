@@ -206,7 +206,7 @@ public final class PickupDemo extends Demo {
         return get(path, customer).get("status").asString();
     }
 
-    /// Why a request was refused, or the status of its answer.
+    /// Why a request was rejected, or the status of its response.
     private static String codeOf(Answer answer) {
         return answer.body().path("code").asString("status " + answer.status());
     }

@@ -137,7 +137,7 @@ public final class PosDemo extends Demo {
         var token = customer.accessToken();
         var placed = persist(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
         if (statusOf(placed).equals("NOTPAYED")) {
-            // The choice is refused if the till has just sold this bottle.
+            // The choice is rejected if the till has just sold this bottle.
             persist(() -> mall.put(path + "/payment-method", token, Map.of("method", "AT_PICKUP")))
                     .expect(200, 409, 410);
             choices.countDown();
@@ -231,7 +231,7 @@ public final class PosDemo extends Demo {
         }
     }
 
-    /// The bottles leave before the shop hears of it, and the till sends each receipt twice.
+    /// The bottles leave before the shop is notified, and the till sends each receipt twice.
     private void sell(int bottles) {
         shelf.addAndGet(-bottles);
         var receipt =

@@ -45,10 +45,10 @@ public final class ReleaseDemo extends Demo {
         step("%,d customers, %d bottles.", CUSTOMERS, UNITS);
         var customers = CustomerFactory.make(CUSTOMERS, admin);
         var offers = new OfferClient(mall, admin);
-        var wine = offers.wine("Rush Cuvée", UNITS);
+        var wine = offers.wine("Flash Cuvée", UNITS);
         var sale =
                 offers.release(
-                        "Rush", wine, UNITS, Map.of("price", SALE_PRICE, "hasWaitlist", true));
+                        "Flash sale", wine, UNITS, Map.of("price", SALE_PRICE, "hasWaitlist", true));
 
         var rush = enterAtOnce(customers, sale);
         var admitted = rush.withOutcome("ADMITTED");
@@ -72,7 +72,7 @@ public final class ReleaseDemo extends Demo {
         var admitted = rush.withOutcome("ADMITTED");
         var waiting = rush.withOutcome("WAITLISTED");
 
-        check("clicks answered", 2L * CUSTOMERS, rush.answers());
+        check("clicks with a response", 2L * CUSTOMERS, rush.answers());
         check("customers admitted", UNITS, admitted.size());
         check("numbered 1 to 100", Rush.areNumbered(admitted, UNITS));
         check("customers on the waitlist", CUSTOMERS - UNITS, waiting.size());

@@ -30,7 +30,7 @@ final class Rush {
     private static final int RETURNS_MAX = 60;
     private static final int UNAVAILABLE = 503;
 
-    /// Requests under way at once: more would slow the local machine down.
+    /// The maximum of concurrent requests: more would slow the local machine down.
     private static final int AT_ONCE = 300;
 
     private final MallClient mall;
@@ -48,7 +48,7 @@ final class Rush {
         this.out = out;
     }
 
-    /// All customers send two requests at the same time; returns when all are answered.
+    /// All customers send two requests at the same time; returns when all have a response.
     void run(List<Customer> customers) throws InterruptedException {
         var places = new Semaphore(AT_ONCE);
         long began = System.nanoTime();
@@ -97,10 +97,10 @@ final class Rush {
         return results.size();
     }
 
-    /// Enters the sale. Repeats the request when the entry queue or a 503 asks for it, and after a
+    /// Enters the sale. Retries the request when the entry queue or a 503 asks for it, and after a
     /// lost connection.
     private void click(Customer customer) {
-        // The same key for each repetition, so that it gets the answer that was lost.
+        // The same key for each retry, so that it gets the response that was lost.
         Map<String, String> headers = new HashMap<>();
         headers.put("Idempotency-Key", UUID.randomUUID().toString());
         var problem = "";
@@ -145,7 +145,7 @@ final class Rush {
 
     /// The response to one click.
     ///
-    /// @param outcome the answer's outcome or the problem's code
+    /// @param outcome the response's outcome or the problem's code
     /// @param number the admission number or waitlist position; 0 if there is none
     /// @param received the order's id or the coupon's code; empty if there is none
     record ClickResult(Customer customer, String outcome, long number, String received) {

@@ -179,7 +179,7 @@ public final class SoakDemo extends Demo {
         return persist(() -> mall.post(path, visit.token(), body, key));
     }
 
-    /// A repeated request is refused if its first answer was lost, so only the status of the order
+    /// A retried request is rejected if its first response was lost, so only the status of the order
     /// tells whether the steps have worked.
     private void follow(Habit habit, Customer customer, String order) {
         var path = "/api/orders/" + order;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// minutes in which all parts were ready.
 final class BrokenRules {
 
-    /// A saga repeats a command after a minute at most.
+    /// A saga resends a command after a minute at most.
     static final Duration RECOVERY = Duration.ofMinutes(2);
 
     private final Map<String, Instant> failingSince = new HashMap<>();

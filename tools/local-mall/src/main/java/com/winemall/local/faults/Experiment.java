@@ -29,7 +29,7 @@ final class Experiment {
     private static final Duration BETWEEN_PURCHASES = Duration.ofSeconds(3);
     private static final Duration BETWEEN_AUDITS = Duration.ofSeconds(10);
 
-    /// The open panel asks more often.
+    /// The open panel polls more often.
     private static final Duration OPEN_FOR = Duration.ofSeconds(15);
 
     /// Shorter than the lifetime of a customer's access token.
@@ -53,7 +53,7 @@ final class Experiment {
         /// The order was accepted and is decided later.
         WAITING,
 
-        /// There was no answer, or an error. The customer tries again.
+        /// There was no response, or an error. The customer tries again.
         FAILED
     }
 

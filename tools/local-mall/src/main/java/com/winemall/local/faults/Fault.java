@@ -5,7 +5,7 @@ enum Fault {
     KILL,
     START,
 
-    /// Its clients get no answers for 30 seconds, as behind a broken network.
+    /// Its clients get no responses for 30 seconds, as behind a broken network.
     CUT_OFF,
     SLOW_SUPPLIER,
     FAST_SUPPLIER,

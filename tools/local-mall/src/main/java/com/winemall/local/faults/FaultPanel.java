@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Serves the fault injection page, which the `pages` module builds, and its endpoints. Watching
+/// Serves the fault injection page, which the `frontend` module builds, and its endpoints. Watching
 /// sagas and placing orders need no login. `GET /state` and `POST /KILL/kafka`, likewise for each
 /// other [Fault], need an administrator's.
 ///

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// The commands that start the mall's JVMs.
 final class JvmLauncher {
 
-    /// The module with the program that runs all services.
+    /// The module with the application that runs all services.
     static final String ALL_IN_ONE = "deploy/all-in-one";
 
     /// The module with the simulators.
@@ -201,7 +201,7 @@ final class JvmLauncher {
         settings.add(
                 "--winemall.tokens.keys="
                         + MallService.USER_SERVICE.everywhere("/.well-known/jwks.json"));
-        // The gateway takes the instances from the roster instead.
+        // The gateway takes the instances from the instance registry instead.
         if (caller == MallService.GATEWAY) {
             return settings;
         }

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What a running JVM keeps hold of. These figures grow if it has a leak.
+/// The resources that a running JVM holds. These figures grow if it has a leak.
 ///
 /// @param liveHeap the bytes of all reachable objects, which include the stacks of virtual threads
 /// @param threads the number of its threads in the operating system

@@ -181,7 +181,7 @@ public final class Parts {
         return instances(MallService.GATEWAY.id, areSeparate() ? INSTANCES_MAX : 1);
     }
 
-    /// Finds one of [#all], or a further gateway, over which a benchmark can spread its crowd.
+    /// Finds one of [#all], or a further gateway, over which a benchmark can spread its load.
     ///
     /// @param name the instance name; `order-service#1` means `order-service`
     public Optional<Part> find(String name) {

@@ -36,7 +36,7 @@ public final class Probe {
         }
     }
 
-    /// @return the text of the answer
+    /// @return the text of the response
     /// @throws IOException if there is none in time, or its status is an error
     static String ask(String method, String url) throws IOException {
         var connection = (HttpURLConnection) URI.create(url).toURL().openConnection();

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /// Gives a new mall its wines, and a release in which a newcomer can take part. Each step can be
-/// repeated after a failure.
+/// retried after a failure.
 public final class SampleShop {
 
     private static final int WINES_AT_ONCE = 4;
@@ -98,7 +98,7 @@ public final class SampleShop {
         this.out = out;
     }
 
-    /// @throws UnexpectedResponseException if the shop refuses a request, or stays too busy for it
+    /// @throws UnexpectedResponseException if the shop rejects a request, or stays too busy for it
     public void fill() {
         var ids =
                 SampleWine.all().stream()
@@ -111,7 +111,7 @@ public final class SampleShop {
         }
     }
 
-    /// Publishes an About page, unless the shop already has pages or its version lacks them.
+    /// Publishes an About page, unless the shop already has pages.
     public void addAboutPage() {
         var settings = mall.get("/api/settings", admin).expect(200).body().get("settings");
         if (settings.has("content") && settings.at("/content/pages").isEmpty()) {

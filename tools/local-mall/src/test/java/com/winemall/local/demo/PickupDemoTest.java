@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The demo against a server that answers as the mall does.
+/// The demo against a server that responds as the mall does.
 class PickupDemoTest {
 
     private static final String EMAILS =
@@ -59,7 +59,7 @@ class PickupDemoTest {
                                     "200 [{'step':'PICKUP','outcome':'DONE','detail':'Enjoy!'}]"),
                             Map.entry("GET /api/audit", "200 [{'name':'Stock','holds':true}]")));
 
-    /// The answers that a call changes.
+    /// The responses that a call changes.
     private final Map<String, Map<String, String>> changes =
             new ConcurrentHashMap<>(
                     Map.of(

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What has happened to a payment since it was captured.
+/// The refunds and disputes of a captured payment.
 ///
-/// @param cancellations calls to refund it, refused ones included
+/// @param cancellations refund requests, rejected ones included
 record Aftermath(List<Refund> refunds, List<Dispute> disputes, int cancellations) {
 
     static final Aftermath NONE = new Aftermath(List.of(), List.of(), 0);

@@ -6,7 +6,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets a tester act as the customer's bank. The shop is told by a webhook.
+/// Lets a tester act as the customer's bank. The shop is notified by a webhook.
 @RestController
 class BankController {
 

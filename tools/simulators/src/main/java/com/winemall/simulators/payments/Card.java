@@ -10,10 +10,10 @@ enum Card {
     /// Authorizes after three seconds.
     SLOW,
 
-    /// Answers 503, and nothing is stored.
+    /// Returns 503, and nothing is stored.
     UNAVAILABLE,
 
-    /// Authorizes, and the connection ends without an answer.
+    /// Authorizes, and the connection ends without a response.
     LOST_REPLY,
 
     /// Pays only through the test channel.
@@ -22,7 +22,7 @@ enum Card {
     /// Its refunds stay pending until they are decided by hand.
     REFUND_PENDING,
 
-    /// Its bank refuses each refund.
+    /// Its bank rejects each refund.
     REFUND_REFUSED,
     UNKNOWN;
 

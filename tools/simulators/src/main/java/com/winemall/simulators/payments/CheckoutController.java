@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class CheckoutController {
 
-    /// Forms may be sent, because their answer leads back to the shop.
+    /// Forms may be sent, because their response leads back to the shop.
     private static final String CONTENT_SECURITY_POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; frame-ancestors"
                     + " 'none'";

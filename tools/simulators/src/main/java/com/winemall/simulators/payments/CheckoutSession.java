@@ -60,7 +60,7 @@ record CheckoutSession(
                 : URI.create(returnTo + "?paymentKey=" + key + "&amount=" + amount);
     }
 
-    /// The shop's request for a visit.
+    /// The shop's request for a session.
     record Wanted(String orderId, long amount, @Nullable Currency currency, URI returnTo) {
 
         Wanted {

@@ -3,7 +3,7 @@ package com.winemall.simulators.payments;
 import com.winemall.simulators.web.InvalidParameterException;
 import org.jspecify.annotations.Nullable;
 
-/// A request to move the money of a payment intent: the bodies of the four calls.
+/// A request to move the money of a payment intent: the bodies of the four requests.
 sealed interface MoneyMovement {
 
     /// @param attempt the shop's authorisation attempt number for this intent

@@ -125,7 +125,7 @@ record PaymentIntent(
         return switch (status) {
             case CAPTURED, VOIDED, REFUNDED -> Decision.refused(Refusal.INTENT_CLOSED);
             case REQUIRES_PAYMENT, AUTHORIZED -> {
-                // An order that was reduced after an authorization needs less.
+                // An order that was adjusted after an authorization needs less.
                 if (status == Status.AUTHORIZED) {
                     yield wanted.amount() <= amount
                             ? Decision.done(attempted(wanted, amount, null, at))

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The behaviour applies to calls about one intent. The list and the ledger always answer.
+/// The behaviour applies to requests about one intent. The list and the ledger always respond.
 @RestController
 class PaymentIntentController {
 
@@ -39,7 +39,7 @@ class PaymentIntentController {
         this.delays = delays;
     }
 
-    /// Returns null if the answer is lost on purpose.
+    /// Returns null if the response is lost on purpose.
     @PostMapping("/payment-intents/{id}/authorization")
     @Nullable PaymentIntent authorize(
             @PathVariable String id,

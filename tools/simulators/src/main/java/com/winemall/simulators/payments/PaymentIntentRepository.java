@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Payment intents, and what each call was answered. Nothing is ever deleted.
+/// Payment intents, and the response to each request. Nothing is ever deleted.
 @Component
 class PaymentIntentRepository {
 
@@ -50,7 +50,7 @@ class PaymentIntentRepository {
             @Nullable PaymentIntent intent,
             @Nullable Refusal refusal) {}
 
-    /// @param repeated whether the call was answered before, and nothing has happened now
+    /// @param repeated whether this replays a stored response, with no new effect
     record Answer(Call call, boolean repeated) {}
 
     /// @param next the cursor of the next page; null on the last one
@@ -59,8 +59,7 @@ class PaymentIntentRepository {
     /// Minor units of all intents together.
     record Totals(long authorized, long captured, long voided, long refunded, long intents) {}
 
-    /// Moves money if the status of the intent allows it. The same call again is answered as
-    /// before.
+    /// Moves money if the status of the intent allows it. A retry gets the stored response.
     @Transactional
     Answer move(String key, String intentId, MoneyMovement movement) {
         var request = intentId + ": " + movement.signature();

@@ -4,7 +4,7 @@ import com.winemall.simulators.web.Problems;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.ErrorResponseException;
 
-/// Why no money has moved. The names are the codes of the problem answers.
+/// Why no money has moved. The names are the codes of the problem responses.
 enum Refusal {
     CARD_DECLINED(HttpStatus.PAYMENT_REQUIRED, "The card was declined"),
     TOKEN_UNKNOWN(HttpStatus.PAYMENT_REQUIRED, "There is no card with this token"),
@@ -16,8 +16,8 @@ enum Refusal {
     NOT_AUTHORIZED(HttpStatus.CONFLICT, "No money is authorized"),
     NOT_CAPTURED(HttpStatus.CONFLICT, "No money is captured"),
     DISPUTED(HttpStatus.CONFLICT, "The payment is disputed"),
-    REFUND_REFUSED(HttpStatus.CONFLICT, "The bank has refused the refund"),
-    TOO_MANY_CANCELLATIONS(HttpStatus.CONFLICT, "No further refund can be asked for"),
+    REFUND_REFUSED(HttpStatus.CONFLICT, "The bank has rejected the refund"),
+    TOO_MANY_CANCELLATIONS(HttpStatus.CONFLICT, "No further refund can be requested"),
     NO_REFUND(HttpStatus.CONFLICT, "There is no refund, or the last one has failed"),
     AMOUNT_MISMATCH(HttpStatus.UNPROCESSABLE_CONTENT, "This is not the amount of the intent"),
     REFUND_TOO_LARGE(HttpStatus.UNPROCESSABLE_CONTENT, "This is more than what is left");

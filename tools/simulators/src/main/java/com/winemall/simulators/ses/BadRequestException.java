@@ -2,7 +2,7 @@ package com.winemall.simulators.ses;
 
 import java.io.Serial;
 
-/// SES refuses the email.
+/// SES rejects the email.
 final class BadRequestException extends RuntimeException {
 
     @Serial private static final long serialVersionUID = 1;

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/// What an email in MIME format says.
+/// The parsed content of an email in MIME format.
 ///
 /// @param text the first part of this type that is no attachment; empty if there is none
 /// @param html the HTML body; empty if there is none

@@ -16,7 +16,7 @@ record SendEmailRequest(JsonNode body) {
 
     private static final int RECIPIENTS_MAX = 50;
 
-    /// @throws BadRequestException where SES refuses the email, too
+    /// @throws BadRequestException where SES rejects the email, too
     ReceivedEmail email(Instant at) {
         var simple = body.at("/Content/Simple");
         var raw = body.at("/Content/Raw");

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Produces each order and delivers it until the customer has accepted everything, also after a
-/// restart. An order ends with a refused delivery; the next restart tries it again.
+/// restart. An order ends with a rejected delivery; the next restart tries it again.
 @Component
 class ProductionJob {
 
@@ -96,7 +96,7 @@ class ProductionJob {
         }
     }
 
-    /// Returns when the delivery was accepted or refused.
+    /// Returns when the delivery was accepted or rejected.
     ///
     /// @return whether it was accepted
     private boolean deliver(Delivery delivery) {

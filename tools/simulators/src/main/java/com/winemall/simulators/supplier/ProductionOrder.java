@@ -44,6 +44,6 @@ record ProductionOrder(
                 units);
     }
 
-    /// @param deliveryId the same whenever this delivery is repeated
+    /// @param deliveryId the same whenever this delivery is resent
     record Delivery(String deliveryId, UUID productId, int quantity) {}
 }

@@ -15,8 +15,7 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 
-/// Posts messages to one address of the mall, and repeats what is not answered or answered 429 or
-/// 5xx.
+/// Posts messages to one address of the mall, and retries after a timeout, a 429 or a 5xx.
 public final class CallbackClient {
 
     private static final Logger log = LoggerFactory.getLogger(CallbackClient.class);
@@ -49,7 +48,7 @@ public final class CallbackClient {
                                 .build());
     }
 
-    /// Returns when the message was accepted or refused, or after the last retry.
+    /// Returns when the message was accepted or rejected, or after the last retry.
     ///
     /// @param message the message supplier, called for each attempt
     /// @return whether it was accepted

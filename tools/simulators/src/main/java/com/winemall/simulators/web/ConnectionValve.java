@@ -9,7 +9,7 @@ import org.apache.catalina.valves.ValveBase;
 import org.apache.coyote.ActionCode;
 
 /// Reads every body as JSON, also of a client that sends no or another content type (`curl -d`),
-/// and ends connections without an answer.
+/// and ends connections without a response.
 public final class ConnectionValve extends ValveBase {
 
     private static final String LOST = ConnectionValve.class.getName();
@@ -24,7 +24,7 @@ public final class ConnectionValve extends ValveBase {
         super(true);
     }
 
-    /// The request has its effect, but its caller gets no answer.
+    /// The request has its effect, but its caller gets no response.
     public static void loseAnswer(HttpServletRequest request) {
         request.setAttribute(LOST, true);
     }

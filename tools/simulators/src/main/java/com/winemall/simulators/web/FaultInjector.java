@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
-/// Delays, fails or refuses requests as the settings say, to try out retries, circuit breakers and
+/// Delays, fails or rejects requests as the settings say, to try out retries, circuit breakers and
 /// timeouts of the callers.
 @Component
 public class FaultInjector {

@@ -1,6 +1,6 @@
 package com.winemall.simulators.web;
 
-/// A field, parameter or header of a request has a value that is not allowed; answered 400.
+/// A field, parameter or header of a request has a value that is not allowed; results in a 400.
 public final class InvalidParameterException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1;

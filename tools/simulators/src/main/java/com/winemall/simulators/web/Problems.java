@@ -4,7 +4,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponseException;
 
-/// Problem answers (RFC 9457) with a `code` that callers switch on.
+/// Problem responses (RFC 9457) with a `code` that callers switch on.
 public final class Problems {
 
     private Problems() {}

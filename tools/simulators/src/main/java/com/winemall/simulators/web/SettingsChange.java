@@ -15,7 +15,7 @@ public class SettingsChange {
         this.json = json;
     }
 
-    /// @throws tools.jackson.core.JacksonException if a field is unknown or has a wrong value
+    /// @throws tools.jackson.core.JacksonException if a field is unknown or has an invalid value
     @SuppressWarnings("unchecked")
     public <T extends Record> T apply(T settings, Map<String, Object> fields) {
         ObjectNode changed = json.valueToTree(settings);

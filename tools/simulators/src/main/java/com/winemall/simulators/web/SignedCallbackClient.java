@@ -31,9 +31,9 @@ public final class SignedCallbackClient {
         this.clock = clock;
     }
 
-    /// Returns when the message was accepted or refused, or after the last retry.
+    /// Returns when the message was accepted or rejected, or after the last retry.
     ///
-    /// @param id the same whenever this message is repeated
+    /// @param id the same whenever this message is resent
     /// @return whether it was accepted
     public boolean post(String id, Object message) {
         return mall.post(() -> signed(id, json.writeValueAsBytes(message)));

@@ -20,7 +20,7 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExcep
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamConstraintsException;
 
-/// Answers every error as a problem with a `code`.
+/// Renders every error as a problem with a `code`.
 @RestControllerAdvice
 class SimulatorProblemAdvice extends ResponseEntityExceptionHandler {
 

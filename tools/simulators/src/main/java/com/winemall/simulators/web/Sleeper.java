@@ -2,7 +2,7 @@ package com.winemall.simulators.web;
 
 import java.time.Duration;
 
-/// Takes the time that a simulated system needs. Tests record the delays instead.
+/// Sleeps for the time that a simulated system needs. Tests record the delays instead.
 @FunctionalInterface
 public interface Sleeper {
 

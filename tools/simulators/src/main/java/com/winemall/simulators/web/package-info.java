@@ -1,4 +1,4 @@
-/// What every simulator has: a behaviour that can be changed, and problem answers.
+/// What every simulator has: a behaviour that can be changed, and problem responses.
 @NullMarked
 package com.winemall.simulators.web;
 
