@@ -114,7 +114,7 @@ public final class SampleShop {
     /// Publishes an About page, unless the shop already has pages.
     public void addAboutPage() {
         var settings = mall.get("/api/settings", admin).expect(200).body().get("settings");
-        if (settings.has("content") && settings.at("/content/pages").isEmpty()) {
+        if (settings.at("/content/pages").isEmpty()) {
             var edit =
                     Map.of(
                             "basedOn",
