@@ -79,7 +79,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                         when s.id is not null then 'SUPPRESSED'
                         else 'SENDING'
                    end as status,
-                   'a email to this address ' || s.detail || ', '
+                   'an email to this address ' || s.detail || ', '
                    || to_char(s.since at time zone 'UTC',
                               'YYYY-MM-DD"T"HH24:MI:SS"Z"') as suppressed_because
             from email m
