@@ -1,4 +1,4 @@
-# These secrets are public, so that the service refuses them without this profile.
+# These secrets are public, so that the service rejects them without this profile.
 winemall.email:
   from: WineMall <no-reply@winemall.example>
   per-second: 200

@@ -1,4 +1,4 @@
-# Well-known values, refused outside of this profile.
+# Well-known values, rejected outside of this profile.
 winemall:
   keys.encryption-secret: this-secret-is-for-the-local-mall-only
   auditor.secret: this-auditor-is-for-the-local-mall-only

@@ -2,7 +2,7 @@
 
 -- Module customer
 
--- The recipients of emails, copied from user-service's events. The row of a customer who has left
+-- The recipients of emails, copied from user-service's events. The row of a deleted account
 -- stays without personal data, so that a late event cannot bring the customer back.
 create table customer (
     id                     uuid    not null,
@@ -62,7 +62,7 @@ create table email (
     -- A reminder is withdrawn at this time, or earlier if its cause is settled.
     expires_at   timestamptz,
     claim        uuid,
-    -- When the call to the provider began. From then on the provider may have sent the email.
+    -- When the request to the provider began. From then on the provider may have sent the email.
     handed_at    timestamptz,
     attempts     integer     not null default 0,
     last_error   text,
@@ -73,7 +73,7 @@ create table email (
     sent_text    text,
     message_id   text,
     sent_count   integer     not null default 0,
-    awaited      boolean     not null default false, -- order-service waits to hear that it has left
+    awaited      boolean     not null default false, -- order-service waits for the report that it was sent
     sent_at      timestamptz,
     -- When the first attempt was due.
     asked_at     timestamptz not null,
@@ -145,7 +145,7 @@ create table settled_cause (
     constraint settled_cause_pk primary key (cause)
 );
 
--- Notices for all administrators. A row waits here until user-service has said who they are, and is
+-- Notices for all administrators. A row waits here until user-service has listed them, and is
 -- then replaced by their emails.
 create table administrator_notice (
     cause                text primary key,
@@ -185,8 +185,8 @@ create table email_suppression (
     id            uuid        not null,
     address       text        not null,
     cause         text        not null,
-    detail        text        not null, -- what the provider said
-    email_id       uuid,                 -- which email it was about, if the provider said so
+    detail        text        not null, -- what the provider reported
+    email_id       uuid,                 -- which email it was about, if the provider reported it
     since         timestamptz not null,
     lifted_at     timestamptz,
     lifted_by     text,
@@ -235,13 +235,13 @@ create table restock (
         num_nonnulls(title, available, at) = case version when 0 then 0 else 3 end)
 );
 
--- The customers who want to hear when a product is back, and those who have opted out. One row has
+-- The customers who want to be notified when a product is back, and those who have opted out. One row has
 -- either state, so that they cannot both be true.
 create table restock_subscription (
     product_id  uuid        not null,
     customer_id uuid        not null,
     state       text        not null,
-    -- The time of the order that was out of stock. It is null if the customer asked for the notice.
+    -- The time of the order that was out of stock. It is null if the customer requested the notice.
     ordered_at  timestamptz,
     since       timestamptz not null,
     emails       integer     not null default 0,
@@ -253,7 +253,7 @@ create index restock_subscription_customer on restock_subscription (customer_id)
 
 -- Module reminder
 
--- The releases whose customers may have to be reminded, or to be told of a cancellation. A row has
+-- The releases whose customers may have to be reminded, or notified of a cancellation. A row has
 -- what that email needs even if the release is deleted, and goes when the release is over.
 create table watched_release (
     id           uuid        not null,
@@ -283,14 +283,14 @@ create index release_reminder_customer on release_reminder (customer_id);
 -- The releases that are about to open or are being paid. The shop is scaled by them.
 create table expected_rush (
     release_id uuid        not null,
-    customers  bigint      not null, -- how many wanted to hear of the release
+    customers  bigint      not null, -- how many wanted to be notified of the release
     ends_at    timestamptz not null,
     constraint expected_rush_pk primary key (release_id)
 );
 
 -- Module announcement
 
--- What the merchant tells customers who have agreed to marketing. Its emails are rows of email with
+-- What the merchant announces to customers who have agreed to marketing. Its emails are rows of email with
 -- the cause '<id>/announcement'.
 create table announcement (
     id            uuid        not null,
@@ -320,7 +320,7 @@ create table announced_sale (
     id      uuid    not null,
     content json    not null,           -- an email with the sale as it was last seen
     moves   integer not null default 0, -- how often its times have changed
-    checked boolean not null,           -- false if emails may have left since the last comparison
+    checked boolean not null,           -- false if emails may have been sent since the last comparison
     constraint announced_sale_pk primary key (id)
 );
 
@@ -338,7 +338,7 @@ insert into dead_letter_digest (due_at) values (clock_timestamp());
 
 -- Module webhook
 
--- An address of another program that is told what happens in the shop (ADR 90).
+-- The URL of an integration that is notified of what happens in the shop (ADR 90).
 create table webhook_endpoint (
     id              uuid        primary key,
     name            text        not null,
@@ -349,8 +349,8 @@ create table webhook_endpoint (
     secret          text        not null, -- encrypted, as is the previous one
     previous_secret text,
     previous_until  timestamptz, -- until then, the previous secret signs as well
-    failures        integer     not null default 0, -- calls in a row that have failed
-    failing_since   timestamptz, -- the first of those calls
+    failures        integer     not null default 0, -- consecutive failed requests
+    failing_since   timestamptz, -- the first of those requests
     reported_at     timestamptz not null default 'epoch', -- the last email about failures
     last_result     text,
     paused_until    timestamptz not null default 'epoch',

@@ -2,7 +2,7 @@
 
 -- Module users
 
--- The row is deleted when its user leaves.
+-- The row is deleted with the account.
 create table user_account (
     id                     uuid primary key,
     version                bigint      not null,
@@ -86,8 +86,8 @@ create table user_change (
 
 create index user_change_changed_at on user_change (changed_at);
 
--- The mailboxes that accounts had before they were deleted or changed their address, so that leaving and
--- joining again during a sale is noticed without an identification agency, too.
+-- The mailboxes that accounts had before they were deleted or changed their address, so that deleting an
+-- account and signing up again during a sale is noticed without an identification agency, too.
 create table former_mailbox (
     mailbox_hash bytea primary key, -- an HMAC
     left_at      timestamptz not null
@@ -165,7 +165,7 @@ create index marketing_decision_customer_id on marketing_decision (customer_id);
 -- Module grade
 
 -- Large paid orders, and the fewest bottles that each cancelled or adjusted order was known to have, because
--- that news may arrive before the payment's.
+-- that event may arrive before the payment's.
 create table order_bottles (
     order_id  uuid primary key,
     user_id uuid references user_account (id) on delete cascade, -- null unless the order was large and paid
@@ -187,7 +187,7 @@ create unique index customer_group_name_once on customer_group (lower(name));
 
 -- Module identity
 
--- Identified people, so that leaving and joining again during a sale is noticed.
+-- Identified people, so that deleting an account and signing up again during a sale is noticed.
 create table person (
     identity_hash bytea primary key,
     left_at       timestamptz -- when the last account was found deleted
@@ -206,7 +206,7 @@ create table staff_invitation (
 
 create index staff_invitation_invited_by on staff_invitation (invited_by);
 
--- The history of roles. It is kept when the users leave.
+-- The history of roles. It is kept when the users are deleted.
 create table role_change (
     id          uuid primary key,
     customer_id uuid        not null,
@@ -218,7 +218,7 @@ create table role_change (
 
 -- Module apikey
 
--- The keys of other programs. A revoked key stays, as the history of who had access.
+-- The keys of integrations. A revoked key stays, as the history of who had access.
 create table api_key (
     id           uuid primary key, -- the subject of its access tokens
     key_hash     bytea       not null, -- SHA-256
@@ -337,7 +337,7 @@ create table refresh_family (
 
 create index refresh_family_customer_id on refresh_family (customer_id);
 create index refresh_family_created_at on refresh_family (created_at);
--- The gateways ask for the logins that have just ended.
+-- The gateways poll for the logins that have just ended.
 create index refresh_family_ended_at on refresh_family (ended_at) where ended_at is not null;
 
 -- A spent token stays until it would have expired, so that using it again is noticed.
@@ -354,10 +354,10 @@ create table refresh_token (
 create index refresh_token_family_id on refresh_token (family_id);
 create index refresh_token_expires_at on refresh_token (expires_at);
 
--- Access tokens that the gateways refuse although they have not expired. The user may be deleted.
+-- Access tokens that the gateways reject although they have not expired. The user may be deleted.
 create table token_revocation (
     customer_id   uuid primary key,
-    -- Tokens that name a lower version of the user are refused.
+    -- Tokens that name a lower version of the user are rejected.
     first_version bigint      not null,
     revoked_at    timestamptz not null
 );

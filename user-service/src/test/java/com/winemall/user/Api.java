@@ -86,7 +86,7 @@ public final class Api {
         return post("/api/auth/logout", Map.of("refreshToken", refreshToken));
     }
 
-    /// Whether a gateway that has read the list of revocations refuses this token.
+    /// Whether a gateway that has read the list of revocations rejects this token.
     public boolean isRevoked(String accessToken) {
         var claims =
                 JSON.readValue(

@@ -88,7 +88,7 @@ public final class Device {
     /// Adds the passkey to an account.
     ///
     /// @param proof the password and the code
-    /// @return the first refusal, or the new passkey
+    /// @return the first rejection, or the new passkey
     public Answer addTo(Api api, String[] bearer, Map<String, String> proof) {
         var options = api.post("/api/users/me/passkeys/challenge", proof, bearer);
         return options.status() == 200

@@ -24,7 +24,7 @@ class AnnouncedSaleRepository {
         this.jdbc = jdbc;
     }
 
-    /// Records that emails with this content are leaving.
+    /// Records that emails with this content are being sent.
     void follow(SaleId sale, NoticeEmail.Announcement content) {
         jdbc.sql(
                         """

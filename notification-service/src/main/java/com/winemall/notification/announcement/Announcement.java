@@ -97,12 +97,12 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
                 id(), draft(), status, sendAt, stopReason, recipients, sent, waiting, changedBy);
     }
 
-    /// Returns whether its emails may have begun to leave.
+    /// Returns whether the sending of its emails may have begun.
     boolean hasBegun() {
         return status != Status.DRAFT && status != Status.SCHEDULED;
     }
 
-    /// Returns false if staff have taken it back or postponed it since it became due.
+    /// Returns false if staff have unscheduled it or postponed it since it became due.
     boolean needsStep(Instant now) {
         return dueAt != null && sendAt != null && !sendAt.isAfter(now);
     }

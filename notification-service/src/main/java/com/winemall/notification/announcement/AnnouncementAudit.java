@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class AnnouncementAudit {
 
-    /// An announcement cannot begin while order-service or product-service does not answer.
+    /// An announcement cannot begin while order-service or product-service does not respond.
     @Bean
     Invariant announcementsBegin() {
         return new Invariant(

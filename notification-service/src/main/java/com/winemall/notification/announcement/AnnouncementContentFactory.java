@@ -27,7 +27,7 @@ class AnnouncementContentFactory {
     /// transaction, because it calls other services.
     ///
     /// @return empty if the sale is over, sold out or deleted, or if no wine is left
-    /// @throws ProblemException if a service does not answer
+    /// @throws ProblemException if a service does not respond
     Optional<NoticeEmail.Announcement> of(AnnouncementDraft draft) {
         if (draft.saleId() != null) {
             return lookups.sale(new SaleId(draft.saleId()))

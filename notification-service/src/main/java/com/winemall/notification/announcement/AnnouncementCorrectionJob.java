@@ -26,7 +26,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Tells the customers who got the announcement of a sale when its times change, or when it ends
+/// Notifies the customers who got the announcement of a sale when its times change, or when it ends
 /// before it has opened. A correction is an announcement itself, so it needs the customer's consent
 /// and waits for ordinary emails. All instances run this polling job, and repeating a run writes no
 /// second email.
@@ -67,13 +67,13 @@ public class AnnouncementCorrectionJob {
         try {
             announced.all().forEach(this::check);
         } catch (ProblemException _) {
-            // Lookups has logged the cause.
+            // LookupClient has logged the cause.
             log.warn("announced sales not checked; retrying at the next run");
         }
     }
 
     /// If another instance has recorded a move since the sale was listed, this lookup may be older
-    /// than that one. It is then dropped, and the next run looks again.
+    /// than that one. It is then dropped, and the next run checks again.
     private void check(Listed sale) {
         var correction = lookups.sale(sale.id()).filter(it -> !it.over()).flatMap(this::correction);
         transaction.executeWithoutResult(_ -> {

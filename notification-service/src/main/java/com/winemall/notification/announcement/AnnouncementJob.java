@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /// and counts what has become of the earlier ones.
 ///
 /// The emails of a step and the position in the audience are stored in one commit, and an email is
-/// unique for its cause and customer. So a step that is repeated after a crash, or that two
+/// unique for its cause and customer. So a step that is retried after a crash, or that two
 /// instances take, writes no second email.
 @Component
 class AnnouncementJob extends LeasedJob<AnnouncementId> {

@@ -113,7 +113,7 @@ class DraftController {
             summary = "Create an announcement",
             description =
                     """
-                    Creates a draft for either an `saleId` or up to 6 `productIds`. The subject (up
+                    Creates a draft for either a `saleId` or up to 6 `productIds`. The subject (up
                     to 100 characters) and message (up to 2,000) are required in at least one
                     language. Without `groupId`, it targets all customers. Only customers with
                     marketing consent at send time receive it.
@@ -196,7 +196,7 @@ class DraftController {
 
     /// The console shows this document in a frame, because its own Content-Security-Policy forbids
     /// the inline styles of emails. The sandbox allows no scripts or forms. It keeps the shop's
-    /// origin, because the gateway refuses the pictures of a document whose origin is `null`.
+    /// origin, because the gateway rejects the pictures of a document whose origin is `null`.
     ///
     /// @param id the announcement ID
     /// @param language the email language: `KO`, `EN` or an additional shop language

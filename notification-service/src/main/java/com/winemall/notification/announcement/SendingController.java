@@ -82,7 +82,7 @@ class SendingController {
                 announcement, contents.require(announcement.draft()), beginning(sendAt));
     }
 
-    /// A request that is repeated after the sending has begun changes nothing.
+    /// A request that is retried after the sending has begun changes nothing.
     ///
     /// @param id the announcement ID
     @Operation(

@@ -191,7 +191,7 @@ class SnsMessageVerifier {
                     var response = call.call();
                     int status = response.httpResponse().statusCode();
                     if (status >= 500) {
-                        throw new IOException("SNS answered with status " + status);
+                        throw new IOException("SNS responded with status " + status);
                     }
                     return response;
                 }

@@ -9,7 +9,7 @@ public sealed interface AccountEmail extends EmailContent {
     /// @param token the token of the link that confirms the address
     record EmailConfirmation(String token) implements AccountEmail, WithLink {}
 
-    /// Goes to the old address when a user asks to change it.
+    /// Goes to the old address when a user requests to change it.
     ///
     /// @param hint a hint at the new address
     record EmailChange(String hint) implements AccountEmail {

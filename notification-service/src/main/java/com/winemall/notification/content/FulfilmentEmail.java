@@ -78,7 +78,7 @@ public sealed interface FulfilmentEmail extends EmailContent.AboutOrder {
             OrderId orderId, Line line, Instant requestedAt, @Nullable WithdrawalReason fault)
             implements FulfilmentEmail {}
 
-    /// @param refused true if staff have refused it, and false if the customer keeps the wine
+    /// @param refused true if staff have rejected it, and false if the customer keeps the wine
     /// @param message the reason that staff wrote for the customer
     record WithdrawalEnded(
             OrderId orderId, Line line, boolean refused, @Personal @Nullable String message)

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Emails that tell a customer of a wine that is on sale, or soon will be.
+/// Emails that notify a customer of a wine that is on sale, or soon will be.
 public sealed interface NoticeEmail extends EmailContent {
 
     /// @param available the number of units for sale when the product came back into stock
@@ -21,8 +21,8 @@ public sealed interface NoticeEmail extends EmailContent {
     /// @param lotteryFrom when the lottery begins to take entries; absent if that is only a moment
     ///   before the opening
     /// @param open true if the release had already opened when the email was written
-    /// @param moved true if the customer was told another time before
-    /// @param requested true if the customer asked for this reminder, and false if the customer has
+    /// @param moved true if the customer was notified of another time before
+    /// @param requested true if the customer requested this reminder, and false if the customer has
     ///   a restock notice for the wine
     /// @param otherWines the offer's other wines; `wine` is its first, or the one with the
     ///   back-in-stock subscription

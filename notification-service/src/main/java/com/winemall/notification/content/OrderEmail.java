@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Emails to a customer about placing an order, paying for it, and getting money back.
+/// Emails to a customer about placing an order, paying for it, and refunds.
 public sealed interface OrderEmail extends EmailContent.AboutOrder {
 
     /// @param paymentDueAt the last moment to pay
@@ -65,7 +65,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
                     : this;
         }
 
-        /// Whether the coupon could no longer be used when it was the order's turn, so that the
+        /// Whether the promo code could no longer be used when stock was reserved for the order, so that the
         /// price is higher than expected.
         public boolean isPromoCodeLost() {
             return promoCode != null && !isDiscounted();
@@ -115,7 +115,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
             @Personal @Nullable String message)
             implements OrderEmail {}
 
-    /// @param paymentDueAt the payment deadline, or null if the customer was never told it
+    /// @param paymentDueAt the payment deadline, or null if the customer was never notified of it
     record OrderTimedOut(OrderId orderId, @Nullable Instant paymentDueAt) implements OrderEmail {}
 
     /// It names no amount, because that changes with the delivery, the box and cancelled bottles
@@ -202,7 +202,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
         }
     }
 
-    /// Staff have received an unexpected amount, given money back, or withdrawn an entry.
+    /// Staff have received an unexpected amount, refunded money, or withdrawn an entry.
     ///
     /// @param missing the balance due, if any
     /// @param surplus the overpayment to refund, if any
@@ -291,7 +291,7 @@ public sealed interface OrderEmail extends EmailContent.AboutOrder {
     /// @param message the staff message to the customer
     /// @param removed the wines that are refunded
     /// @param kept the wines that the order still has
-    /// @param repriced the amount withheld because the remaining order lost its coupon or free
+    /// @param repriced the amount withheld because the remaining order lost its promo code or free
     ///   delivery
     /// @param deduction the amount that staff withheld
     /// @param delivery the part of the amount that is for the delivery

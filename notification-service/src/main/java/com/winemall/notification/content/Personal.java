@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Marks a text of a [EmailContent], or of a record that it holds outside a list, that is erased
+/// Marks a text of an [EmailContent], or of a record that it holds outside a list, that is erased
 /// from the stored email when its customer deletes the account. A `@Nullable` text is removed, and
 /// any other becomes empty.
 @Retention(RetentionPolicy.RUNTIME)

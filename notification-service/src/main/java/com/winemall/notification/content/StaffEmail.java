@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Emails to the merchant and to the shop's staff.
 public sealed interface StaffEmail extends EmailContent {
 
-    /// Tells staff who have asked for it about a paid order. It contains no data about the
+    /// Notifies subscribed staff of a paid order. It contains no data about the
     /// customer.
     ///
     /// @param storeName the pick-up location; null if the order is shipped or staff decide
@@ -76,7 +76,7 @@ public sealed interface StaffEmail extends EmailContent {
                 String service, String topic, String consumer, int letters, Instant oldestAt) {}
     }
 
-    /// Tells an administrator of a change that an intruder would make.
+    /// Notifies an administrator of a change that an intruder would make.
     ///
     /// @param subjects the affected resources, such as an API key's name
     /// @param roles the roles granted to the key or user
@@ -95,11 +95,11 @@ public sealed interface StaffEmail extends EmailContent {
         }
     }
 
-    /// Tells an administrator that another program no longer gets its webhooks.
+    /// Notifies an administrator that an integration no longer receives its webhooks.
     ///
     /// @param host the host of the URL, whose path may be a secret
-    /// @param turnedOff whether the program has answered 410; otherwise the shop keeps trying
-    /// @param since the first of the calls that have failed in a row
+    /// @param turnedOff whether the endpoint has responded with 410; otherwise the shop keeps retrying
+    /// @param since the time of the first of the consecutive failed requests
     record WebhookFailing(
             UUID webhookId, String program, String host, boolean turnedOff, Instant since)
             implements StaffEmail {}

@@ -102,8 +102,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             case UserEvent.CustomerBecameVip it when !retention.keepsEmailsOf(it.at()) ->
                     Stream.empty();
             // The cause is the customer's id, so each customer gets this email once, whichever
-            // order
-            // made them a VIP.
+            // order made them a VIP.
             case UserEvent.CustomerBecameVip(var id, _, var orderId, _) ->
                     Stream.of(
                             new Email(

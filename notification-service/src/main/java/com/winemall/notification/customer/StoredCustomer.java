@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What this service keeps of a customer.
+/// What this service stores about a customer.
 ///
 /// @param email the email address; null after account deletion, as are the name and locale
 record StoredCustomer(

@@ -12,6 +12,6 @@ public sealed interface Addressee {
 
     record Staff(String address) implements Addressee {}
 
-    /// An address that does not belong to a user yet, or that a user is about to give up.
+    /// An address that does not belong to a user yet, or that a user is about to replace.
     record Address(String address, Language language) implements Addressee {}
 }

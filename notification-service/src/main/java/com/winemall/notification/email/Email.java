@@ -53,7 +53,7 @@ public record Email(
 
         private static final int WAITLIST_POSITIONS_AT_ONCE = 50;
 
-        /// Paces the confirmations of a long waitlist by position. Sent at once, thousands of them
+        /// Throttles the confirmations of a long waitlist by position. Sent at once, thousands of them
         /// would delay the winners' checkouts and payment requests.
         ///
         /// @param position the waitlist position, starting at 1
@@ -77,7 +77,7 @@ public record Email(
             return new Schedule(now.plus(INVOICING), null);
         }
 
-        /// Schedules an email for when an order that was paid at the counter would have been handed
+        /// Schedules an email for when an order that was paid in the store would have been handed
         /// over.
         public static Schedule afterPickupPayment(Instant paidAt) {
             return new Schedule(paidAt.plusSeconds(30), paidAt.plus(Duration.ofDays(30)));

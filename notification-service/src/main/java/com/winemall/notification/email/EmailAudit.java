@@ -83,7 +83,7 @@ class EmailAudit {
     }
 
     /// The emails about each paid order and each allocation, sent or not. They are named as
-    /// order-service names the emails that are due, with what tells two emails of a kind apart.
+    /// order-service names the emails that are due, with a suffix that distinguishes two emails of a kind.
     @Bean
     AuditFacts writtenEmails() {
         return new AuditFacts(

@@ -6,7 +6,7 @@ import java.time.Clock;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Sends emails again at the request of staff, and keeps these requests in the table
+/// Sends emails again at the request of staff, and records these requests in the table
 /// `email_resend`.
 @Repository
 public class EmailResendRepository {
@@ -19,8 +19,8 @@ public class EmailResendRepository {
         this.clock = clock;
     }
 
-    /// Makes an email due again that is SENT, FAILED, IN_DOUBT or SUPPRESSED, and records who asked
-    /// for it.
+    /// Makes an email due again that is SENT, FAILED, IN_DOUBT or SUPPRESSED, and records who requested
+    /// it.
     ///
     /// @return false if it has another status, has expired, or cannot be delivered
     public boolean resend(EmailId id, String requestedBy) {

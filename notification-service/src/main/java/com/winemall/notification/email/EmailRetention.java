@@ -52,7 +52,7 @@ public class EmailRetention implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Deletes everything that contains the addresses of customers who have left: emails that were
+    /// Deletes everything that contains the addresses of customers who have deleted their accounts: emails that were
     /// sent to a plain address instead of a user, error texts from the provider, delivery
     /// addresses, the texts of sent emails, and suppressions.
     public void forgetAddresses(Collection<CustomerId> customers) {

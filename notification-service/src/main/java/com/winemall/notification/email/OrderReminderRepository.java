@@ -35,7 +35,7 @@ public class OrderReminderRepository implements RetentionPolicyProvider {
     /// The kinds that say "Please complete your payment", as an SQL list.
     private static final String REQUESTS_TO_PAY = "'PAYMENT_REQUEST', 'RESERVED_AFTER_WAIT'";
 
-    /// By then no message about a settled cause is still on its way.
+    /// By then no message about a settled cause is still in flight.
     private static final Duration SETTLED_KEPT_FOR = Duration.ofDays(1);
 
     private final JdbcClient jdbc;

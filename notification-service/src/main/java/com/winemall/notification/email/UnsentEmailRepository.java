@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Repository
 public class UnsentEmailRepository {
 
-    /// Withdraws the emails that match the condition which is appended, unless the call to the
+    /// Withdraws the emails that match the condition which is appended, unless the request to the
     /// provider has begun.
     static final String WITHDRAW =
             """

@@ -65,10 +65,10 @@ class InvoiceFileClient implements AttachmentClient {
         try {
             return clients.withServiceKey(InvoiceLookupApi.class, ShopService.ORDERS).pdf(id);
         } catch (RestClientResponseException e) {
-            throw unavailable("order-service answered " + e.getStatusCode().value());
+            throw unavailable("order-service responded with " + e.getStatusCode().value());
         } catch (RestClientException e) {
             throw unavailable(
-                    "order-service did not answer (%s)"
+                    "order-service did not respond (%s)"
                             .formatted(e.getMostSpecificCause().getClass().getSimpleName()));
         } finally {
             calls.release();

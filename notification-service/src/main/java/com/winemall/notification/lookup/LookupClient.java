@@ -20,10 +20,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
-/// Asks order-service about sales, and product-service about wines. No Kafka listener and no email
-/// about an order depends on these calls. Do not make them in a transaction.
+/// Fetches sales from order-service, and wines from product-service. No Kafka listener and no email
+/// about an order depends on these requests. Do not make them in a transaction.
 ///
-/// Each method throws the [ProblemException] `SERVICE_UNAVAILABLE` if it gets no usable answer.
+/// Each method throws the [ProblemException] `SERVICE_UNAVAILABLE` if it gets no usable response.
 @Component
 public class LookupClient {
 
@@ -71,9 +71,9 @@ public class LookupClient {
             return Optional.empty();
         } catch (RestClientException e) {
             log.atWarn()
-                    .addKeyValue("wanted", wanted)
+                    .addKeyValue("resource", wanted)
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("sale or wine not looked up");
+                    .log("sale or wine lookup failed");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,
                     "The sale or the wine could not be read; try again in a moment");

@@ -148,7 +148,7 @@ final class OrderEmailFactory {
                 purchase.toAddress());
     }
 
-    /// Null if email programs could turn a part into a link: customers type the address themselves,
+    /// Null if email clients could turn a part into a link: customers type the address themselves,
     /// and may have signed up with another person's mailbox.
     private static @Nullable String withoutLink(@Nullable String address) {
         return address == null

@@ -162,7 +162,7 @@ class OrderOutcomeListener extends EmailListener<OrderOutcome> {
     }
 
     /// The deadlines of orders that were not paid or not collected in time, from an outcome of the
-    /// same poll or from the email that told the customer.
+    /// same poll or from the email that notified the customer.
     private Map<OrderId, Instant> missedDeadlines(List<OrderOutcome> outcomes) {
         // If an overdue order has no email with a pick-up deadline, the shop was too late and not
         // the customer.

@@ -281,7 +281,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
                 .filter(_ -> request.method() == PaymentMethod.PROVIDER);
     }
 
-    /// An address is not told of orders that were paid before it was added.
+    /// An address is not notified of orders that were paid before it was added.
     private Stream<Email> newOrders(List<OrderEvent.OrderPaid> paid) {
         if (paid.isEmpty()) {
             return Stream.empty();
@@ -294,7 +294,7 @@ class OrderProgressListener extends EmailListener<OrderEvent> {
     }
 
     /// The email about a pick-up waits like a reminder, so that the hand-over of an order that is
-    /// paid at the counter withdraws it.
+    /// paid in the store withdraws it.
     static Email newOrder(EmailId id, OrderEvent.OrderPaid paid, String to) {
         boolean isPickup = paid.purchase().storeName() != null;
         return new Email(

@@ -15,14 +15,13 @@ final class OutcomeEmailFactory {
 
     private OutcomeEmailFactory() {}
 
-    /// @param missed the deadline to pay or to collect that the customer was told and missed
+    /// @param missed the deadline to pay or to collect that the customer was given and missed
     /// @return null if there is no email about this outcome
     static @Nullable EmailContent contentOf(OrderOutcome outcome, @Nullable Instant missed) {
         return switch (outcome) {
             case OrderOutcome.OrderCompleted completed ->
-                    // An order with nothing to pay needs no such email, because the email that it
-                    // is
-                    // paid follows.
+                    // An order with nothing to pay needs no such email, because its order confirmation
+                    // follows.
                     completed.total() == 0 ? null : paymentRequest(completed);
             case OrderOutcome.OrderCanceled canceled -> ended(canceled, missed);
             case OrderOutcome.OrderBackordered waiting ->

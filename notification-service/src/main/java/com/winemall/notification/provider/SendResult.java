@@ -15,6 +15,6 @@ public sealed interface SendResult {
     /// Not sent, because the recipient's address does not exist. Later emails to it are suppressed.
     record Bounced(String reason) implements SendResult {}
 
-    /// The request left, and no answer came: the provider may have sent it.
+    /// The request was sent, and no response came: the provider may have sent it.
     record InDoubt(String reason) implements SendResult {}
 }

@@ -49,7 +49,7 @@ class ReminderController {
                 .toList();
     }
 
-    /// Only the first request for a release asks order-service about it.
+    /// Only the first request for a release fetches it from order-service.
     ///
     /// @param id the release ID
     @Operation(

@@ -78,7 +78,7 @@ public class ReminderJob {
             var ids = current.stream().map(SaleLookup::id).collect(Collectors.toSet());
             reminders.watched().stream().filter(it -> !ids.contains(it.id())).forEach(this::end);
         } catch (ProblemException _) {
-            // Lookups has logged the cause.
+            // LookupClient has logged the cause.
             log.warn("reminders of releases not checked; retrying at the next run");
         }
     }
@@ -113,7 +113,7 @@ public class ReminderJob {
     }
 
     /// Ends the reminders of a release that is over or was deleted. If it never opened to all
-    /// customers, those who are waiting for it are told.
+    /// customers, those who are waiting for it are notified.
     private void end(Watched watched) {
         var release = lookups.sale(watched.id());
         if (release.isPresent() && !release.get().over()) {

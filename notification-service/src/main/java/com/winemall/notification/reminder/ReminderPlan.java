@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// no longer right. Pure: no clock and no I/O.
 ///
 /// A customer is reminded shortly before the release opens to that customer. A customer who knows a
-/// time, from an email or from asking for the reminder, is told at once when it changes.
+/// time, from an email or from requesting the reminder, is notified at once when it changes.
 ///
 /// @param timeToSend how long the reminders of all customers take at the shop's rate
 record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
@@ -37,10 +37,10 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// How long after the opening a delayed reminder is still worth sending.
     static final Duration GRACE = Duration.ofMinutes(5);
 
-    /// How long before the first reminder the shop should grow. A new node takes minutes.
+    /// How long before the first reminder the shop should scale out. A new node takes minutes.
     private static final Duration TIME_TO_GROW = Duration.ofMinutes(15);
 
-    /// With a longer time to pay, the later payments are no rush any more.
+    /// With a longer time to pay, the later payments are no longer part of the peak load.
     private static final Duration PAYING_MAX = Duration.ofHours(1);
 
     /// After the time to pay, unpaid orders end and their units go to the waitlist.
@@ -56,7 +56,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     }
 
     /// A cause has the times that its email names. It also has the id of the email before it, so
-    /// that a return to an earlier time is told, too.
+    /// that a return to an earlier time is announced, too.
     private Optional<Wanted> next(Interested customer, @Nullable Written last) {
         var opening = openingFor(customer);
         var times =
@@ -91,9 +91,9 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                 .toList();
     }
 
-    /// Returns whether a customer may be told that the release, which has ended, is cancelled. That
+    /// Returns whether a customer may be notified that the release, which has ended, is cancelled. That
     /// email says that orders are refunded. Closing a release leaves its orders as they are, so it
-    /// is not told to customers who could already enter.
+    /// is not sent to customers who could already enter.
     boolean isCancelledFor(Interested customer) {
         var earliest = release.openingFor(customer.grade(), customer.groups(), Instant.MIN);
         return release.cancellationMessage() != null || now.isBefore(earliest.at());
@@ -129,7 +129,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                 new Email.Schedule(now, opensAt.plus(GRACE)));
     }
 
-    /// Returns when the rush of the present opening ends, or empty if no opening is near. A blocked
+    /// Returns when the peak load of the present opening ends, or empty if no opening is near. A blocked
     /// opening counts, because its units can arrive at the last moment.
     Optional<Instant> rushUntil(Duration paymentWindow) {
         var before = release.lottery().plus(LEAD).plus(timeToSend).plus(TIME_TO_GROW);
@@ -154,12 +154,12 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
         return !opening.blocked() && !now.isBefore(from);
     }
 
-    /// A customer who wants to hear of the release.
+    /// A customer who wants to be notified of the release.
     ///
-    /// @param since when the customer asked
-    /// @param requested true if the customer asked for a reminder, and false if the customer has a
+    /// @param since when the customer subscribed
+    /// @param requested true if the customer requested a reminder, and false if the customer has a
     ///   restock notice for the wine
-    /// @param shown the opening that the customer saw when asking; absent for a restock notice
+    /// @param shown the opening that the customer saw when subscribing; absent for a restock notice
     /// @param wine the product of the back-in-stock subscription
     record Interested(
             CustomerId id,

@@ -24,8 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Repository
 public class ReminderRepository {
 
-    /// The customers who want to hear of a release. A restock notice counts only if the customer
-    /// asked for it. One that followed from an order that was out of stock would make the reminder
+    /// The customers who want to be notified of a release. A restock notice counts only if the customer
+    /// requested it. One that followed from an order that was out of stock would make the reminder
     /// marketing, which needs consent.
     private static final String INTERESTED =
             """
@@ -50,7 +50,7 @@ public class ReminderRepository {
         this.jdbc = jdbc;
     }
 
-    /// Returns whether any customer may be waiting to hear of a release.
+    /// Returns whether any customer may be waiting to be notified of a release.
     boolean isAnyWanted() {
         return jdbc.sql(
                         """
@@ -63,7 +63,7 @@ public class ReminderRepository {
     }
 
     /// Stores the present state of a release, and locks its row against other instances. Customers
-    /// can still ask for reminders meanwhile.
+    /// can still request reminders meanwhile.
     void watch(SaleLookup release) {
         jdbc.sql(
                         """
@@ -140,7 +140,7 @@ public class ReminderRepository {
                 .list();
     }
 
-    /// Deletes the requests of customers who have left.
+    /// Deletes the requests of customers who have deleted their accounts.
     public void delete(Set<CustomerId> customers) {
         if (!customers.isEmpty()) {
             jdbc.sql("delete from release_reminder where customer_id = any(:customers::uuid[])")

@@ -25,9 +25,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Tells an autoscaler of the releases that are about to open or are being paid. They are stored in
+/// Reports to an autoscaler the releases that are about to open or are being paid. They are stored in
 /// `expected_rush`, so that all instances report the same, also while order-service is too busy to
-/// answer, and after a release has ended and its reminders are deleted.
+/// respond, and after a release has ended and its reminders are deleted.
 @Component
 public class RushGauges implements RetentionPolicyProvider {
 
@@ -67,8 +67,8 @@ public class RushGauges implements RetentionPolicyProvider {
         try {
             lookups.currentReleases().stream().filter(it -> !it.over()).forEach(this::storeIfNear);
         } catch (ProblemException _) {
-            // Lookups has logged the cause.
-            log.warn("coming releases not read; the last forecast stays in force");
+            // LookupClient has logged the cause.
+            log.warn("lookup of upcoming releases failed; keeping the last forecast");
         }
     }
 
@@ -98,7 +98,7 @@ public class RushGauges implements RetentionPolicyProvider {
                 .ifPresent(end -> store(release.id(), customers, end));
     }
 
-    /// The number of customers never falls, because restock notices end while the rush goes on.
+    /// The number of customers never falls, because restock notices end during the peak.
     private void store(SaleId release, long customers, Instant end) {
         jdbc.sql(
                         """

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A customer's order was cancelled because a product was out of stock.
 ///
-/// @param orderedAt the customer is told of restocks from then on
+/// @param orderedAt the customer is notified of restocks from then on
 record LostSale(CustomerId customerId, ProductId productId, Instant orderedAt) {
 
     /// How long after a restock it is still worth an email.

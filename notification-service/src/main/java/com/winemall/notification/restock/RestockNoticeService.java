@@ -101,7 +101,7 @@ public class RestockNoticeService {
     /// Subscribes the customers of orders that were out of stock, if the settings say so. If the
     /// product has come back meanwhile, they get an email at once.
     ///
-    /// @param canceled the cancelled orders whose customers had not been told before
+    /// @param canceled the cancelled orders whose customers had not been notified before
     public void outOfStock(Collection<OrderCanceled> canceled) {
         var losses = canceled.stream().flatMap(order -> LostSale.of(order).stream()).toList();
         if (losses.isEmpty() || !settings.subscribeOutOfStock()) {
@@ -126,7 +126,7 @@ public class RestockNoticeService {
 
     /// Ends the notices for wines that their customers have ordered. An outcome that may have
     /// arrived before ends only the notices that are older than its order, because the customer may
-    /// have asked for another one since.
+    /// have requested another one since.
     ///
     /// @param certainlyNew the orders whose outcomes have arrived for the first time
     public void ordered(Collection<OrderCompleted> orders, Set<OrderId> certainlyNew) {

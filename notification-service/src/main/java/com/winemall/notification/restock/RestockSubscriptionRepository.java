@@ -125,8 +125,8 @@ public class RestockSubscriptionRepository {
                 .list();
     }
 
-    /// Subscribes the customers, except those who are already subscribed, have opted out, refuse
-    /// marketing, or have left.
+    /// Subscribes the customers, except those who are already subscribed, have opted out of
+    /// this product or of marketing, or have deleted their accounts.
     ///
     /// @param restocked the losses of products that have come back since; an email is counted for
     ///   them
@@ -166,10 +166,10 @@ public class RestockSubscriptionRepository {
     /// Returns the next page of a product's subscribers and counts an email for each. A
     /// subscription that reaches its last email is deleted. Customers whose order was placed after
     /// the restock are left out, because they know that the wine is gone again. So are those who
-    /// refuse marketing, unless they have asked for the notice.
+    /// have opted out of marketing, unless they have requested the notice.
     ///
     /// @param after the last customer of the call before; null for the first call
-    /// @return the customers to tell, by id; fewer than `max` if there are no more
+    /// @return the customers to notify, by id; fewer than `max` if there are no more
     List<CustomerId> notify(
             StockReplenished restock, @Nullable CustomerId after, int max, int emailsMax) {
         return jdbc.sql(
@@ -264,7 +264,7 @@ public class RestockSubscriptionRepository {
                 .single();
     }
 
-    /// Subscribes a customer who asks for it, even after an opt-out. The product is not checked,
+    /// Subscribes a customer who requests it, even after an opt-out. The product is not checked,
     /// because a subscription to an unknown product never leads to an email.
     ///
     /// @return false if the customer has too many subscriptions
@@ -307,7 +307,7 @@ public class RestockSubscriptionRepository {
                 .update();
     }
 
-    /// @return false if the customer had opted out before, or has left
+    /// @return false if the customer had opted out before, or has deleted the account
     boolean optOut(CustomerId customer, ProductId product) {
         return jdbc.sql(
                                 """
@@ -328,7 +328,7 @@ public class RestockSubscriptionRepository {
                 > 0;
     }
 
-    /// Deletes everything about customers who have left.
+    /// Deletes everything about customers who have deleted their accounts.
     public void delete(Set<CustomerId> customers) {
         if (!customers.isEmpty()) {
             jdbc.sql(
@@ -341,7 +341,7 @@ public class RestockSubscriptionRepository {
         }
     }
 
-    /// Empty if the customer is unknown or has left.
+    /// Empty if the customer is unknown or has deleted the account.
     Optional<Language> languageOf(CustomerId customer) {
         return jdbc.sql("select locale from customer where id = :id and not has_left")
                 .param("id", customer.value())

@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /// The unsubscribe links in restock notices, which work without a login. GET only shows a
-/// confirmation page, because virus scanners open links. POST unsubscribes, and email programs can
+/// confirmation page, because virus scanners open links. POST unsubscribes, and email clients can
 /// send it directly (RFC 8058).
 @RestController
 @RequestMapping("/api/restock-subscriptions/unsubscribe")

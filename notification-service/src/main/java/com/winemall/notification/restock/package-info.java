@@ -1,4 +1,4 @@
-/// Restock notices: emails to customers who asked to be told when a wine is back in stock.
+/// Restock notices: emails to customers who asked to be notified when a wine is back in stock.
 @ApplicationModule(allowedDependencies = {"content", "email", "template"})
 @NullMarked
 package com.winemall.notification.restock;

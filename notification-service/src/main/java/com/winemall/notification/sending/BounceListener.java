@@ -8,6 +8,6 @@ public interface BounceListener {
 
     /// Suppresses the address, so that it gets no further email. A repeated call changes nothing.
     ///
-    /// @param reason the provider's answer, without the address
+    /// @param reason the provider's response, without the address
     void bounced(EmailId email, String address, String reason);
 }

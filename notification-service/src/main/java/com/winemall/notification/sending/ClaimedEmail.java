@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param claim the lease's fencing token. Once another instance claims the email, the old token
 ///   can no longer update it
 /// @param customer the customer ID; absent for staff
-/// @param content the JSON of a [EmailContent]
+/// @param content the JSON of an [EmailContent]
 /// @param attempts the number of attempts, including this one
 /// @param sendIn how long to wait after the claim before sending, to keep to the configured rate
 public record ClaimedEmail(

@@ -37,7 +37,7 @@ import org.springframework.stereotype.Repository;
 
 /// Claims emails for sending, and stores the results.
 ///
-/// The pace and the leases have the time of the database, which all instances share. While an email
+/// The rate limit and the leases have the time of the database, which all instances share. While an email
 /// is SENDING, its `due_at` is the end of its lease. All other times come from the [Clock].
 @Repository
 class EmailClaimRepository implements RetentionPolicyProvider {
@@ -113,7 +113,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     ///
     /// Instances claim one after the other, under the lock of `email_pace`. Should the driver
     /// commit [#BEGIN_CLAIM] separately, the locked row may differ from the one in this statement's
-    /// snapshot. It has then missed another claim, gets no `turn`, and claims nothing.
+    /// snapshot. It has then missed another claim, gets no `slot`, and claims nothing.
     ///
     /// An unconfirmed address may be a stranger's, so its emails leave out what the customer has
     /// typed: the name, the delivery address, and an invoice, which has both.
@@ -169,7 +169,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
     /// all succeed. Both statements share one round trip and one implicit transaction.
     ///
     /// It also makes PostgreSQL read the index of due emails in order. Its statistics lag behind
-    /// during a rush, and would make it sort the whole backlog for each claim.
+    /// under peak load, and would make it sort the whole backlog for each claim.
     private static final String BEGIN_CLAIM =
             """
             select set_config('enable_seqscan', 'off', true),
@@ -252,14 +252,14 @@ class EmailClaimRepository implements RetentionPolicyProvider {
         }
     }
 
-    /// Records that the call to the provider starts. This must be committed before the call,
+    /// Records that the request to the provider starts. This must be committed before the request,
     /// because from then on the provider may have the email, and no other instance may send it.
     ///
     /// Emails that are locked are skipped, because a statement that waits for a consumer while it
     /// holds other emails can deadlock with it (see `EmailLockRepository`).
     ///
     /// @return the emails that may be sent: those that are still claimed, have not expired, and
-    ///   whose lease is long enough for the call
+    ///   whose lease is long enough for the request
     Set<EmailId> startSending(List<ClaimedEmail> emails) {
         return updateStarted(emails, SKIP_LOCKED);
     }
@@ -292,7 +292,7 @@ class EmailClaimRepository implements RetentionPolicyProvider {
                 .set();
     }
 
-    /// Marks emails as IN_DOUBT if their lease ended during the call to the provider, which usually
+    /// Marks emails as IN_DOUBT if their lease ended during the request to the provider, which usually
     /// means that their instance crashed. If the instance was only slow, it can still store its
     /// result.
     ///

@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Emails that are sent at the same time share the commits before and after the call to the
+/// Emails that are sent at the same time share the commits before and after the request to the
 /// provider.
 @Configuration(proxyBeanMethods = false)
 class EmailCommitConfiguration {

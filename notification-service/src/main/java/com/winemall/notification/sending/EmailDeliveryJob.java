@@ -23,12 +23,12 @@ import org.springframework.core.retry.RetryPolicy;
 import org.springframework.core.retry.RetryTemplate;
 import org.springframework.stereotype.Component;
 
-/// Sends the emails that are due: claims them, stores that the call to the provider starts, calls
+/// Sends the emails that are due: claims them, stores that the request to the provider starts, calls
 /// the provider, and stores the result.
 ///
 /// Neither SES nor SMTP has an idempotency key, or can tell whether an email was sent. So an email
-/// whose instance crashes during the call, or whose answer is lost, becomes IN_DOUBT, and only an
-/// operator sends it again. An email whose instance crashes before the call is sent when its lease
+/// whose instance crashes during the request, or whose response is lost, becomes IN_DOUBT, and only an
+/// operator sends it again. An email whose instance crashes before the request is sent when its lease
 /// ends.
 @Component
 class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
@@ -37,7 +37,7 @@ class EmailDeliveryJob extends LeasedJob<ClaimedEmail> {
 
     private static final Logger log = LoggerFactory.getLogger(EmailDeliveryJob.class);
 
-    /// Calls start at multiples of this, so that several share a commit.
+    /// Requests start at multiples of this, so that several share a commit.
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final EmailClaimRepository emails;

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/// Counts attempts to send emails by result, and times the calls to the provider.
+/// Counts attempts to send emails by result, and times the requests to the provider.
 @Component
 class EmailMetrics {
 

@@ -26,8 +26,8 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.client.RestClientException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Tells all administrators of a change or a fault. Only user-service knows who they are, and a
-/// transaction must not call it, so a notice waits in a row until a polling job has asked.
+/// Notifies all administrators of a change or a failure. Only user-service knows who they are, and a
+/// transaction must not call it, so a notice waits in a row until a polling job has fetched them.
 @Component
 public class AdministratorNoticeJob implements PollingJob {
 
@@ -129,7 +129,7 @@ public class AdministratorNoticeJob implements PollingJob {
             log.atWarn()
                     .addKeyValue("notices", waiting.size())
                     .addKeyValue("cause", e.getMostSpecificCause().getClass().getSimpleName())
-                    .log("administrators not looked up; notices will be retried");
+                    .log("administrator lookup failed; notices will be retried");
         }
     }
 

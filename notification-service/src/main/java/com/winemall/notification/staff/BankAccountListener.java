@@ -9,7 +9,7 @@ import com.winemall.notification.email.EmailRetention;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Tells the administrators that customers transfer to another bank account.
+/// Notifies the administrators that customers transfer to another bank account.
 @Component
 class BankAccountListener extends EmailListener<SettingsChanged> {
 

@@ -11,7 +11,7 @@ public interface EmailPreviewRenderer {
     /// Leaves out everything that would let the operator act for the recipient: the tokens of
     /// links, the code for picking up an order, and the link that ends restock notices.
     ///
-    /// @param content the JSON of a [EmailContent]
+    /// @param content the JSON of an [EmailContent]
     /// @param name the recipient's name
     String read(EmailKind kind, String content, @Nullable String name, Language language);
 

@@ -11,7 +11,7 @@ import org.jsoup.nodes.TextNode;
 /// breaks within a text are kept, because the merchant's messages have them.
 final class PlainText {
 
-    /// Email programs recognise a signature by this line (RFC 3676).
+    /// Email clients recognise a signature by this line (RFC 3676).
     private static final String BEFORE_SIGNATURE = "\n\n-- \n";
 
     private static final int LINE = 1;

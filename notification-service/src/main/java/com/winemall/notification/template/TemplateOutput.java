@@ -89,7 +89,7 @@ final class TemplateOutput extends Writer {
     @Override
     public void close() {}
 
-    /// An escaped value. Its type tells it from the template's own text.
+    /// An escaped value. Its type distinguishes it from the template's own text.
     private record Value(String raw, String escaped) implements CharSequence {
 
         @Override

@@ -65,7 +65,7 @@ final class ValueFormatter implements Mustache.Formatter {
     }
 
     /// Formats a duration in its largest fitting unit, rounded down. Thirty seconds are added
-    /// first, so that the time the message was under way does not turn 10 minutes into 9.
+    /// first, so that the time the message was in flight does not turn 10 minutes into 9.
     private String words(Duration duration) {
         var about = duration.plusSeconds(30);
         if (about.toDays() >= 3) {

@@ -30,7 +30,7 @@ class CouponEmailListener extends EmailListener<CouponEvent> {
         emails.write(events.stream().flatMap(this::emails).toList());
     }
 
-    /// The cause contains the version: a coupon that is given back and assigned again is a new one.
+    /// The cause contains the version: a coupon that is returned and assigned again is a new one.
     private Stream<Email> emails(CouponEvent event) {
         return switch (event) {
             case CouponEvent.CouponAssigned it when it.fromWaitlist() ->

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 /// Writes emails to customers on the waitlists of sales and on the lists of allocations, and to the
 /// entrants of ballots. Customers who are served get an email about their order instead.
 ///
-/// The message about a position on a waitlist is held back during a rush, so it can arrive after
+/// The message about a position on a waitlist is held back under peak load, so it can arrive after
 /// the waitlist has ended or the sale was cancelled. `OutdatedEmails` finds such an email, and
 /// relies on the format of its cause to do so.
 @Component

@@ -2,7 +2,7 @@ package com.winemall.notification.webhook;
 
 import org.jspecify.annotations.Nullable;
 
-/// How one call of an endpoint has ended. The text of its answer is not kept, so a webhook cannot
+/// The result of one request to an endpoint. The response body is not stored, so a webhook cannot
 /// be used to read another server.
 ///
 /// @param httpStatus the response status, or null if there was no response
@@ -25,7 +25,7 @@ record Attempt(Result result, @Nullable Integer httpStatus) {
 
     enum Result {
         ACCEPTED,
-        /// The endpoint has answered with an error, which may concern only this event.
+        /// The endpoint has responded with an error, which may concern only this event.
         REFUSED,
         REDIRECTED,
         /// The endpoint wants no more events.

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Tells other programs of deleted accounts, so that they can delete their copies, too.
+/// Notifies integrations of deleted accounts, so that they can delete their copies, too.
 @Component
 public class CustomerWebhookPublisher {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Tells other programs of invoices and credit notes, so that they can fetch them.
+/// Notifies integrations of invoices and credit notes, so that they can fetch them.
 @Component
 public class InvoiceWebhookPublisher {
 

@@ -74,7 +74,7 @@ class SnapshotJob extends LeasedJob<SnapshotJob.Snapshot> {
     }
 
     /// The snapshot of a topic that no endpoint wants is dropped, so that a later endpoint is not
-    /// told of old changes.
+    /// notified of old changes.
     @Override
     protected List<Snapshot> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
@@ -122,7 +122,7 @@ class SnapshotJob extends LeasedJob<SnapshotJob.Snapshot> {
                 compare(snapshot, WebhookType.SALE_CHANGED, lookups.recentSales());
             }
         } catch (ProblemException _) {
-            // Lookups has logged the cause.
+            // LookupClient has logged the cause.
             log.atWarn()
                     .addKeyValue("topic", snapshot.topic())
                     .log("changes for webhooks not read; retrying at the next run");

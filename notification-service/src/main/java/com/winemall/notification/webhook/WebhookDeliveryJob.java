@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Sends the stored events. It leases an endpoint, not a delivery, so each endpoint has one call at
-/// a time and never waits for another one. The first failure ends an endpoint's turn, so a dead one
-/// costs the same few calls however many events wait for it.
+/// Sends the stored events. It leases an endpoint, not a delivery, so each endpoint has one request at
+/// a time and never waits for another one. The first failure ends an endpoint's lease, so a dead one
+/// costs the same few requests however many events wait for it.
 @Component
 class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
 
@@ -28,7 +28,7 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /// No call begins later than this after the first one of a lease.
+    /// No request begins later than this after the first one of a lease.
     private static final Duration TURN = Duration.ofSeconds(10);
 
     private static final Duration LEASE = TURN.plus(TIMEOUT).plusSeconds(5);
@@ -112,7 +112,7 @@ class WebhookDeliveryJob extends LeasedJob<WebhookEndpointRepository.Leased> {
         endpoints.release(endpoint, Attempt.Result.ACCEPTED, 0, Instant.EPOCH);
     }
 
-    /// An endpoint that has refused one event may take the others, so it waits only for the next
+    /// An endpoint that has rejected one event may take the others, so it waits only for the next
     /// run of the polling job.
     private void backOff(
             WebhookEndpointRepository.Leased endpoint, Attempt.Result result, int earlierFailures) {

@@ -101,7 +101,7 @@ class WebhookDeliveryRepository implements RetentionPolicyProvider {
                 new Body(event.type().wireName, event.at(), event.subject()));
     }
 
-    /// First attempts come first, so that events which an endpoint keeps refusing do not hold up
+    /// First attempts come first, so that events which an endpoint keeps rejecting do not hold up
     /// new ones.
     List<WebhookDelivery> due(UUID endpoint, int max) {
         return jdbc.sql(
@@ -151,7 +151,7 @@ class WebhookDeliveryRepository implements RetentionPolicyProvider {
                 .update();
     }
 
-    /// Makes all deliveries due that were given up or wait for a retry.
+    /// Makes all deliveries due that have failed or wait for a retry.
     void resendMissing(UUID endpoint) {
         jdbc.sql(
                         """

@@ -35,11 +35,11 @@ class WebhookEndpointRepository {
     /// For so long after a new secret was made, the previous one signs as well.
     static final Duration OVERLAP = Duration.ofDays(1);
 
-    /// Administrators are told of an endpoint that has failed for so long. A restart or an update
-    /// of the other program takes less.
+    /// Administrators are notified of an endpoint that has failed for so long. A restart or an update
+    /// of the integration takes less.
     static final Duration REPORTED_AFTER = Duration.ofHours(2);
 
-    /// An endpoint that refuses one event and accepts the others begins to fail again and again.
+    /// An endpoint that rejects one event and accepts the others begins to fail again and again.
     private static final Duration BETWEEN_REPORTS = Duration.ofDays(1);
 
     private static final Duration REMEMBERED = Duration.ofSeconds(1);
@@ -57,7 +57,7 @@ class WebhookEndpointRepository {
         this.clock = clock;
     }
 
-    /// The answer may be a second old, so that the orders of a shop without webhooks need no query
+    /// The result may be a second old, so that the orders of a shop without webhooks need no query
     /// each.
     boolean isAnyActive() {
         var now = clock.instant();
@@ -118,7 +118,7 @@ class WebhookEndpointRepository {
         jdbc.sql("delete from webhook_endpoint where id = ?").param(id).update();
     }
 
-    /// Ends the pause after failed calls.
+    /// Ends the pause after failed requests.
     void resume(UUID id) {
         jdbc.sql("update webhook_endpoint set paused_until = 'epoch', failures = 0 where id = ?")
                 .param(id)
@@ -221,7 +221,7 @@ class WebhookEndpointRepository {
                 .toList();
     }
 
-    /// Ends a lease. The result of the last call is dropped if staff have changed the URL
+    /// Ends a lease. The result of the last request is dropped if staff have changed the URL
     /// meanwhile.
     void release(Leased endpoint, Attempt.Result result, int failures, Instant pausedUntil) {
         jdbc.sql(
@@ -243,7 +243,7 @@ class WebhookEndpointRepository {
         release(endpoint);
     }
 
-    /// Returns the notice about an endpoint whose call has just failed, if one is due, and notes
+    /// Returns the notice about an endpoint whose request has just failed, if one is due, and records
     /// that it was made. An outage gets one notice, and another one if it turns the endpoint off.
     Optional<WebhookFailing> report(Leased endpoint) {
         var now = clock.instant();

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Something that endpoints are told. It has ids and numbers, and nothing about a person, so a
+/// An event that is sent to endpoints. It has ids and numbers, and nothing about a person, so a
 /// deleted account leaves nothing behind in it.
 ///
 /// @param id the event ID, sent as `webhook-id` and used for deduplication

@@ -1,4 +1,4 @@
-/// Webhooks: tells the merchant's other programs what has happened in the shop (ADR 90).
+/// Webhooks: notifies the merchant's integrations of what has happened in the shop (ADR 90).
 @ApplicationModule(allowedDependencies = {"content", "lookup", "staff"})
 @NullMarked
 package com.winemall.notification.webhook;

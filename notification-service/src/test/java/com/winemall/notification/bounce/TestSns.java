@@ -64,7 +64,7 @@ public final class TestSns {
             serve("/SimpleNotificationService-1.pem", certificate);
             serve("/SimpleNotificationService-of-another.pem", other);
             serve("/SimpleNotificationService-of-nothing.pem", "nothing".getBytes(US_ASCII));
-            // The connection is closed without an answer.
+            // The connection is closed without a response.
             server.createContext(
                     "/SimpleNotificationService-away.pem", exchange -> exchange.close());
             server.createContext(

@@ -113,7 +113,7 @@ class InvoiceEmailsIT {
 
         sending.await().until(() -> stored().stream().anyMatch(it -> it.lastError() != null));
         assertThat(stored().getFirst().lastError())
-                .isEqualTo("the PDF could not be fetched: order-service answered 503");
+                .isEqualTo("the PDF could not be fetched: order-service responded with 503");
         assertThat(SES.requestsTo(address)).isEmpty();
 
         SERVICES.isDown = false;

@@ -43,7 +43,7 @@ public final class LookupServer {
     public volatile CompletableFuture<Void> invoicesAnswer =
             CompletableFuture.completedFuture(null);
 
-    /// Each runs once, after its sale has been read and before the answer is sent.
+    /// Each runs once, after its sale has been read and before the response is sent.
     public final Map<SaleId, Runnable> duringLookup = new ConcurrentHashMap<>();
 
     /// The topics of which order-service has three dead letters each. The other services have none.

@@ -1148,7 +1148,7 @@ class RestockServiceIT {
                 .orElseThrow();
     }
 
-    /// Waits until so many emails of a kind have left.
+    /// Waits until so many emails of a kind have been sent.
     private void awaitEmails(CustomerId customer, String kind, int count) {
         sending.await()
                 .alias(count + " emails " + kind)

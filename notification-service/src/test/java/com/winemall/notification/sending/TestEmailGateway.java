@@ -8,7 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
-/// Accepts every email and records it, unless another answer is set.
+/// Accepts every email and records it, unless another result is set.
 final class TestEmailGateway implements EmailGateway {
 
     private final Queue<Received> received = new ConcurrentLinkedQueue<>();

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// How the HTML of all templates looks in email programs.
+/// How the HTML of all templates looks in email clients.
 class EmailProgramsTest {
 
     private static final Pattern COLOUR = Pattern.compile("#[0-9a-f]{6}");
 
-    /// Prints what one of the common programs does not support.
+    /// Prints what one of the common email clients does not support.
     private static final String CHECK =
             """
             import { readFileSync } from "node:fs";

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 
-/// An endpoint on this machine. `/moved` redirects, and `/slow` answers only when the receiver is
+/// An endpoint on this machine. `/moved` redirects, and `/slow` responds only when the receiver is
 /// closed.
 public final class Receiver implements AutoCloseable {
 

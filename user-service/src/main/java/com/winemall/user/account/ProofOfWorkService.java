@@ -68,7 +68,7 @@ class ProofOfWorkService implements RetentionPolicyProvider {
     }
 
     /// Call this in the transaction that opens the account, so that a sign-up that fails or is
-    /// repeated with its `Idempotency-Key` needs no new proof.
+    /// retried with its `Idempotency-Key` needs no new proof.
     ///
     /// @throws ProblemException `PROOF_REQUIRED` if the challenge has been spent before
     void spend(Solved solved) {

@@ -68,7 +68,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Sign-up, profile and leaving.
+/// Sign-up, profile and account deletion.
 @RestController
 @RequestMapping("/api/users")
 class UserController {
@@ -119,7 +119,7 @@ class UserController {
     }
 
     /// The password is hashed before the transaction, so that no database connection is held
-    /// meanwhile. Hashing is skipped if the address is taken, which is also the case for a repeated
+    /// meanwhile. Hashing is skipped if the address is taken, which is also the case for a retried
     /// request.
     @Operation(
             summary = "Sign up",
@@ -340,7 +340,7 @@ class UserController {
             return Objects.requireNonNullElse(locale, Languages.DEFAULT);
         }
 
-        /// Identifies a repeated request. The fingerprint is stored for days, so it must not reveal
+        /// Identifies a retried request. The fingerprint is stored for days, so it must not reveal
         /// the password.
         Map<String, String> fingerprint(PasswordHasher passwords) {
             return new TreeMap<>(

@@ -1,4 +1,4 @@
-/// What users do with their own account: sign-up, profile and leaving.
+/// What users do with their own account: sign-up, profile and account deletion.
 @ApplicationModule(
         allowedDependencies = {"consent", "email", "users", "password", "secret", "session"})
 @NullMarked

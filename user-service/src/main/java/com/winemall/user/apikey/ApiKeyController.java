@@ -62,7 +62,7 @@ class ApiKeyController {
         return keys.newestFirst(paging);
     }
 
-    /// It takes no `Idempotency-Key`, because the stored answer would contain the key.
+    /// It takes no `Idempotency-Key`, because the stored response would contain the key.
     @Operation(
             summary = "Create an API key",
             description =

@@ -34,7 +34,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional
 public class ApiKeyRepository {
 
-    /// A key that is older has outlasted the email about its creation, and a till may depend on it.
+    /// A key that is older has outlasted the email about its creation, and a POS system may depend on it.
     private static final Duration RECENT = Duration.ofDays(7);
 
     private static final String COLUMNS =
@@ -93,8 +93,8 @@ public class ApiKeyRepository {
         return id;
     }
 
-    /// Revokes the keys that an administrator has made in the last seven days, and tells all
-    /// administrators which keys these were, and which keys of the shop are still valid.
+    /// Revokes the keys that an administrator has made in the last seven days, and reports to
+    /// all administrators which keys these were, and which keys of the shop are still valid.
     public void revokeRecentOf(User administrator) {
         var now = clock.instant();
         var recent =

@@ -36,7 +36,7 @@ class RepublishUserHandler {
         this.clock = clock;
     }
 
-    /// Publishes the user as it is now, or that it has left if there is no such user.
+    /// Publishes the user as it is now, or its deletion if there is no such user.
     ///
     /// @param knownVersion the newest version that another service has. It can be newer than the
     ///   user's if this service's database has lost data

@@ -45,9 +45,9 @@ public class MarketingConsentService {
         this.clock = clock;
     }
 
-    /// Does nothing if the user already has what is asked for. A first refusal is stored all the
+    /// Does nothing if the user already has what is asked for. A first opt-out is stored all the
     /// same, so that no file can bring an older consent. A box that is left empty at the sign-up is
-    /// no refusal.
+    /// no opt-out.
     ///
     /// @param user the user, which must be locked or new
     /// @throws ProblemException `UNDER_AGE` if a minor agrees

@@ -62,7 +62,7 @@ class MarketingController {
         return user.profile();
     }
 
-    /// Only leads to a page that asks, because virus scanners open the links in emails.
+    /// Only leads to a confirmation page, because virus scanners open the links in emails.
     ///
     /// @param token the token from the emailed link
     @Operation(
@@ -78,7 +78,7 @@ class MarketingController {
                 .build();
     }
 
-    /// Email programs send this request with one click, without a login (RFC 8058). Repeating it
+    /// Email clients send this request with one click, without a login (RFC 8058). Repeating it
     /// changes nothing.
     ///
     /// @param token the token from the emailed link

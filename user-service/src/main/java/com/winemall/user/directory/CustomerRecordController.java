@@ -48,7 +48,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// What the merchant keeps about one customer, and what staff do on the customer's behalf.
+/// What the merchant stores about one customer, and what staff do on the customer's behalf.
 @RestController
 @RequestMapping("/api/users")
 @Transactional
@@ -85,7 +85,7 @@ class CustomerRecordController {
         this.clock = clock;
     }
 
-    /// A user's right of access includes what the merchant has noted about them.
+    /// A user's right of access includes what the merchant has recorded about them.
     @Operation(
             summary = "Retrieve your customer record",
             description = "Includes group names and the marketing consent history, newest first.")

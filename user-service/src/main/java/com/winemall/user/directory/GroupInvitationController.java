@@ -43,7 +43,7 @@ class GroupInvitationController {
         this.transaction = transaction;
     }
 
-    /// A request that is interrupted can be repeated, because a customer with a valid invitation
+    /// A request that is interrupted can be retried, because a customer with a valid invitation
     /// gets no second one.
     ///
     /// @param id the customer group ID

@@ -1,4 +1,4 @@
-/// What staff see of the customers, and keep about them.
+/// What staff see of the customers, and store about them.
 @ApplicationModule(allowedDependencies = {"consent", "email", "group", "users", "session"})
 @NullMarked
 package com.winemall.user.directory;

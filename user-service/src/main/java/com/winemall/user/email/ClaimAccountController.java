@@ -56,7 +56,7 @@ class ClaimAccountController {
         this.transaction = transaction;
     }
 
-    /// The response does not tell whether there is such an account.
+    /// The response does not reveal whether there is such an account.
     @Operation(
             summary = "Request an account claim link",
             description =
@@ -97,7 +97,7 @@ class ClaimAccountController {
         return new AccountToClaim(user.email(), user.name(), user.agreesToMarketing());
     }
 
-    /// Also lifts this client's wait, because the owner may have tried passwords before.
+    /// Also lifts this client's lockout, because the owner may have tried passwords before.
     @Operation(
             summary = "Claim an imported account",
             description =

@@ -132,7 +132,7 @@ public class ConfirmEmailHandler {
         return request.isPresent();
     }
 
-    /// Returns the address that is told of its replacement, if any. An unconfirmed one may be a
+    /// Returns the address that is notified of its replacement, if any. An unconfirmed one may be a
     /// stranger's, so the notice counts against its quota.
     private @Nullable String addressToNotify(User user, EmailAddress wanted) {
         if (user.email().equals(wanted.value())) {

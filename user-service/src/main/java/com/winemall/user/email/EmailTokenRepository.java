@@ -36,7 +36,7 @@ public class EmailTokenRepository implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// Only links that are emailed count. So a user who is refused has several valid links in the
+    /// Only links that are emailed count. So a user who is rejected has several valid links in the
     /// mailbox, regardless of who requested them.
     ///
     /// @param mailboxQuota a callback that takes the link from the [MailboxQuota], if that applies

@@ -68,7 +68,7 @@ class ResetPasswordController {
         this.transaction = transaction;
     }
 
-    /// The response does not tell whether the address has an account.
+    /// The response does not reveal whether the address has an account.
     @Operation(
             summary = "Request a password reset",
             description =
@@ -94,7 +94,7 @@ class ResetPasswordController {
         }
     }
 
-    /// Sets the new password. This ends all of the user's logins, and lifts this client's wait
+    /// Sets the new password. This ends all of the user's logins, and lifts this client's lockout
     /// after wrong passwords.
     ///
     /// @throws ProblemException `INVALID_LINK`

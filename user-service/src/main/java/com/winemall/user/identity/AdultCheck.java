@@ -11,7 +11,7 @@ public interface AdultCheck {
     /// empty for the simulator, where a page of the shop replaces that window.
     Map<String, String> window(CustomerId user);
 
-    /// Answers within seconds.
+    /// Returns within seconds.
     ///
     /// @param token the token that the agency gave the user's browser
     Answer identify(CustomerId user, String token);
@@ -32,7 +32,7 @@ public interface AdultCheck {
         /// may work.
         record Incomplete() implements Answer {}
 
-        /// The agency did not answer; trying again may help.
+        /// The agency did not respond; trying again may help.
         record NoAnswer() implements Answer {}
     }
 }

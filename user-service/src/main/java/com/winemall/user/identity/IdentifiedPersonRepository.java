@@ -23,11 +23,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Identified people, also those who have left. Of their identity, only a keyed hash is kept.
+/// Identified people, including those who have deleted their accounts. Of their identity, only a keyed hash is kept.
 @Component
 class IdentifiedPersonRepository implements RetentionPolicyProvider {
 
-    /// How long a person is remembered after deleting the last account. It is longer than any sale
+    /// How long a person is retained after deleting the last account. It is longer than any sale
     /// or campaign.
     private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
 

@@ -109,7 +109,7 @@ class PortOneAdultCheckClient implements AdultCheck {
         }
     }
 
-    /// Asks for a verification that does not exist. PortOne says so only to a caller whose key it
+    /// Requests a verification that does not exist. PortOne says so only to a caller whose key it
     /// accepts.
     @Override
     public ProviderStatus probe() {

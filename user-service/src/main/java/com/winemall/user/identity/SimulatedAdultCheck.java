@@ -9,7 +9,7 @@ import java.util.Map;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
-/// Takes the answer from the token. An adult is as young as the law allows, a minor one year
+/// Derives the result from the token. An adult is as young as the law allows, a minor one year
 /// younger.
 @Component
 @ConditionalOnProperty(name = Providers.IDENTIFICATION, havingValue = "SIMULATOR")

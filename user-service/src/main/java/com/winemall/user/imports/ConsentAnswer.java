@@ -4,19 +4,19 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What a cell of a file says about marketing, in the words of shops and newsletter programs.
+/// What a cell of a file says about marketing, in the words of shops and newsletter tools.
 enum ConsentAnswer {
     YES("yes y true t 1 o ○ ◯ oui subscribed subscribe optin optedin 예 네 동의 동의함 수신 수신함 수신동의 수신허용"),
     /// Some shops also write this for a customer whom they have never asked.
     NO("no n false f 0 non 아니요 아니오 미동의 동의안함"),
-    /// A cross means "no" in Korea, and ticks a box elsewhere. It counts as a refusal both in a
+    /// A cross means "no" in Korea, and ticks a box elsewhere. It counts as an opt-out both in a
     /// column of consents and in a column of those who have unsubscribed.
     CROSS("x × ✕ ✗"),
-    /// The customer has left the list, or the program has stopped emailing the address.
+    /// The customer has unsubscribed, or the newsletter tool has stopped emailing the address.
     UNSUBSCRIBED(
             "unsubscribed unsubscribe unsub optout optedout cleaned bounced complained"
                     + " suppressed 거부 수신거부 수신안함"),
-    /// The customer has neither agreed nor refused.
+    /// The customer has neither agreed nor opted out.
     UNDECIDED(
             "neversubscribed notsubscribed nonsubscribed transactional pending unconfirmed"
                     + " inactive archived"),

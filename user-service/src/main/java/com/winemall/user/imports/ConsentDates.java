@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Reads the date of a consent as shops and newsletter programs write it. The year comes first, or
+/// Reads the date of a consent as shops and newsletter tools write it. The year comes first, or
 /// the date is `day.month.year`. `3/1/2024` is not read, because it is a different day in America
 /// and in Europe.
 final class ConsentDates {
@@ -28,7 +28,7 @@ final class ConsentDates {
                     .map(day -> Pattern.compile(day + TIME))
                     .toList();
 
-    /// Programs write an empty date as a day in 1900 or 1970.
+    /// Some tools write an empty date as a day in 1900 or 1970.
     private static final Instant EARLIEST = Instant.parse("1990-01-01T00:00:00Z");
 
     private ConsentDates() {}

@@ -101,7 +101,7 @@ final class CustomerFile {
                             "수신거부 일시",
                             "수신거부일"));
 
-    /// How programs write that a customer has not unsubscribed: `[]` or `0000-00-00`, for example.
+    /// How export tools write that a customer has not unsubscribed: `[]` or `0000-00-00`, for example.
     private static final Pattern PLACEHOLDER = Pattern.compile("(?i)[-0:. \\[\\]]+|null|n/a");
 
     private static final Pattern HANGUL = Pattern.compile("\\p{IsHangul}+");
@@ -178,7 +178,7 @@ final class CustomerFile {
                 .collect(Collectors.toSet());
     }
 
-    /// A refusal without a readable date counts from now, so that it ends every consent.
+    /// An opt-out without a readable date counts from now, so that it ends every consent.
     private @Nullable Instant refusedAt(MappedFile.Row cells, Set<ConsentAnswer> answers) {
         boolean saysNo = answers.stream().anyMatch(ConsentAnswer::refuses);
         return cells.all("unsubscribedAt").stream()

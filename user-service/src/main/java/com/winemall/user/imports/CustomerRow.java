@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param note the note; empty if the file has none
 /// @param consentAt when the customer agreed to marketing; null if the file does not show that
 /// @param statement the merchant's statement, if it supplies the consent date
-/// @param refusedAt when the customer refused marketing; null if the file does not show that
+/// @param refusedAt when the customer opted out of marketing; null if the file does not show that
 /// @param hasUnknownAnswer whether a column about marketing has a value that is not understood
 record CustomerRow(
         int number,
@@ -36,7 +36,7 @@ record CustomerRow(
         return refusedAt != null;
     }
 
-    /// Merges a later row with the same address. A refusal or an unknown answer in either row
+    /// Merges a later row with the same address. An opt-out or an unknown answer in either row
     /// counts.
     CustomerRow and(CustomerRow later) {
         var refusal =

@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionOperations;
 /// Gives each customer of a file an account, or completes the one that exists. It sends no email.
 ///
 /// Each batch is a transaction of its own, so that logins wait for no long lock. An import that is
-/// interrupted can be repeated, because a row that has been imported changes nothing.
+/// interrupted can be retried, because a row that has been imported changes nothing.
 @Component
 class ImportCustomersHandler {
 

@@ -1,6 +1,6 @@
 package com.winemall.user.imports;
 
-/// Why a row of a file was left out, or was imported only in part. A refusal of marketing counts
+/// Why a row of a file was left out, or was imported only in part. A marketing opt-out counts
 /// even if its row is left out.
 enum Remark {
     /// The row has no valid email address.
@@ -21,13 +21,13 @@ enum Remark {
     UNREADABLE_DATE(false),
     /// A column about marketing has a value that is not understood, so the row gives no consent.
     UNKNOWN_ANSWER(false),
-    /// The row's refusal ends a consent.
+    /// The row's opt-out ends a consent.
     CONSENT_ENDED(false),
-    /// An answer that is not understood ends a consent, because it may be a refusal.
+    /// An answer that is not understood ends a consent, because it may be an opt-out.
     CONSENT_ENDED_BY_UNKNOWN_ANSWER(false),
-    /// The customer has agreed in the shop after the date of the row's refusal.
+    /// The customer has agreed in the shop after the date of the row's opt-out.
     AGREED_SINCE(false),
-    /// The shop knows of a refusal, which no file can undo.
+    /// The shop knows of an opt-out, which no file can undo.
     DECIDED_SINCE(false),
     /// The consent is more than two years old. It is imported, and the shop's first reminder is
     /// sent at its next second anniversary.

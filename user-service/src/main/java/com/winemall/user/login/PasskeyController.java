@@ -33,8 +33,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Passkeys, for browsers. Adding one and logging in each take two calls: the first returns a
-/// challenge, and the second takes the device's answer to it.
+/// Passkeys, for browsers. Adding one and logging in each take two requests: the first returns a
+/// challenge, and the second takes the device's response to it.
 @RestController
 class PasskeyController {
 

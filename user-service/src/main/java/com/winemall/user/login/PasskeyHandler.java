@@ -89,7 +89,7 @@ class PasskeyHandler {
 
     /// @param user the user, who has just reauthenticated with a password or, if passwordless, a
     ///   provider
-    /// @throws ProblemException `EMAIL_NOT_CONFIRMED`, `TOO_MANY_PASSKEYS`, or a refusal of the
+    /// @throws ProblemException `EMAIL_NOT_CONFIRMED`, `TOO_MANY_PASSKEYS`, or a rejection of the
     ///   code
     String challengeToAdd(User user, @Nullable Secret code) {
         // The address may be that of another person, and the notice has to reach the user.

@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Keeps a login at a provider between two requests of a browser: first its [Authorization], then
+/// Stores a login at a provider between two requests of a browser: first its [Authorization], then
 /// an [Identity] that has no account yet. Each can be taken once.
 @Component
 class PendingLoginRepository implements RetentionPolicyProvider {

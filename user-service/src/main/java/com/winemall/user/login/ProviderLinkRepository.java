@@ -63,8 +63,8 @@ class ProviderLinkRepository implements AccountDeletionListener {
                 .list();
     }
 
-    /// Replaces an earlier link of the identity. If the provider was still to be told about the end
-    /// of that link, it is no longer told, because it would end the new one.
+    /// Replaces an earlier link of the identity. If the provider was still to be notified of the end
+    /// of that link, that request is dropped, because it would end the new one.
     void add(Identity identity, User user) {
         jdbc.sql("delete from provider_unlink where issuer = ? and subject = ?")
                 .params(identity.issuer(), identity.subject())

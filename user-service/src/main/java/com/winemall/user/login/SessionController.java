@@ -69,7 +69,7 @@ class SessionController {
 
     /// Two tabs may refresh at once, and a response may be lost: neither ends the login. The
     /// gateway collects these requests and sends them to [TokenRefreshBatchController], which
-    /// answers alike.
+    /// responds alike.
     @Operation(
             summary = "Refresh a browser session",
             description =

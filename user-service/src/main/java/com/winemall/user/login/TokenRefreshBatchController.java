@@ -53,7 +53,7 @@ class TokenRefreshBatchController {
                 throw e;
             }
             if (batch.size() > 1) {
-                // A refresh that was committed before the exception now counts as a repeat.
+                // A refresh that was committed before the exception now counts as a retry.
                 log.warn("batch of refreshes failed; refreshing each login alone", e);
                 return batch.stream().map(it -> refresh(List.of(it)).getFirst()).toList();
             }

@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionOperations;
 @Component
 class TokenRefreshHandler {
 
-    /// The code is not `UNAUTHENTICATED`, because many clients answer that with another refresh.
+    /// The code is not `UNAUTHENTICATED`, because many clients respond to that with another refresh.
     private static final Outcome NOT_VALID =
             new Outcome.Refused(
                     UserProblem.BAD_CREDENTIALS,

@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Ends at their providers the links that users have deleted, alone or with their accounts. The
-/// calls are made in the background, so that a user can leave while a provider is down.
+/// requests are made in the background, so that a user can delete the account while a provider is down.
 @Component
 class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
 
@@ -28,7 +28,7 @@ class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
     private static final Duration LEASE = Duration.ofSeconds(30);
     private static final Duration RETRY_MAX = Duration.ofHours(6);
 
-    /// A call that fails for longer than this needs an operator, and is logged as an error.
+    /// A request that fails for longer than this needs an operator, and is logged as an error.
     private static final Duration OUTAGE_MAX = Duration.ofDays(1);
 
     private final OidcProviderRegistry providers;

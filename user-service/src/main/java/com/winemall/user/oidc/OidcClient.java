@@ -53,7 +53,7 @@ public final class OidcClient {
 
     private static final Logger log = LoggerFactory.getLogger(OidcClient.class);
 
-    /// The timeouts are short, because a login takes three calls (code, keys and user info) and the
+    /// The timeouts are short, because a login takes three requests (code, keys and user info) and the
     /// gateway waits for only 10 s.
     private static final HttpTimeouts TIMEOUTS =
             new HttpTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(3));

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Ends a person's link to the shop at one provider, so that the provider no longer lists the shop
-/// among the person's services. Kakao and Naver have calls of their own for this. Any other
+/// among the person's services. Kakao and Naver have endpoints of their own for this. Any other
 /// provider is asked to revoke its refresh token (RFC 7009).
 public final class UnlinkClient {
 
@@ -82,7 +82,7 @@ public final class UnlinkClient {
         if (key == null || key.isBlank()) {
             return new Result.Failed("winemall.login.providers.kakao.admin-key is not set");
         }
-        // The call is served by the same host as the user info.
+        // The endpoint is served by the same host as the user info.
         var api = requireNonNull(registration.getProviderDetails().getUserInfoEndpoint().getUri());
         var answer =
                 post(
@@ -182,7 +182,7 @@ public final class UnlinkClient {
 
         /// The body is left out, because it may contain a token.
         Result failure() {
-            return new Result.Failed("the provider answered with status " + status);
+            return new Result.Failed("the provider responded with status " + status);
         }
     }
 

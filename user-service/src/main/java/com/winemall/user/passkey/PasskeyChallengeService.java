@@ -18,7 +18,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// The challenges that devices sign. A challenge carries its expiry and an HMAC, so any instance
-/// can check it, and asking for one stores nothing. It gets a row only when it is spent.
+/// can check it, and issuing one stores nothing. It gets a row only when it is spent.
 @Component
 public class PasskeyChallengeService implements RetentionPolicyProvider {
 

@@ -76,7 +76,7 @@ public class PasskeyRepository {
         return added == 0 ? Optional.empty() : Optional.of(passkey);
     }
 
-    /// Notes a login.
+    /// Records a login.
     ///
     /// @return false if the passkey was removed, or its count has changed, since it was read
     public boolean use(Credential read, long signCount) {

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/// The shop as WebAuthn's relying party. It verifies that a device has answered a challenge on a
+/// The shop as WebAuthn's relying party. It verifies that a device has signed a challenge on a
 /// page of the shop, and has verified its user by a fingerprint, a face or a PIN. Whether the
 /// challenge is the shop's own is checked by [PasskeyChallengeService].
 @Component
@@ -143,7 +143,7 @@ public class RelyingParty {
     }
 
     private static PasskeyRefusedException refusal(CustomerId user, String reason) {
-        SecurityLog.about(user).addKeyValue("reason", reason).log("passkey refused");
+        SecurityLog.about(user).addKeyValue("reason", reason).log("passkey rejected");
         return new PasskeyRefusedException();
     }
 

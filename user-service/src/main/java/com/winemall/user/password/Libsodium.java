@@ -50,7 +50,7 @@ final class Libsodium {
                                 JAVA_LONG, JAVA_LONG, JAVA_INT));
     }
 
-    /// Returns empty on other platforms, and if the temporary directory does not allow programs.
+    /// Returns empty on other platforms, and if the temporary directory does not allow executables.
     static Optional<Libsodium> load() {
         try {
             return Optional.of(new Libsodium(library()));
@@ -111,7 +111,7 @@ final class Libsodium {
             throw new IllegalStateException("libsodium could not be called", failure);
         }
         if (result < 0) {
-            throw new IllegalStateException("libsodium has refused the costs, or has no memory");
+            throw new IllegalStateException("libsodium has rejected the costs, or has no memory");
         }
     }
 }

@@ -25,8 +25,8 @@ import org.springframework.transaction.annotation.Transactional;
 /// that client has to wait before its next attempt, twice as long each time.
 ///
 /// Passwords are compared concurrently, before their attempts are counted. If the wait has begun by
-/// the time a comparison ends, the attempt is refused without revealing its result. So parallel
-/// attempts get no more answers than sequential ones.
+/// the time a comparison ends, the attempt is rejected without revealing its result. So parallel
+/// attempts get no more responses than sequential ones.
 @Component
 public class LoginAttemptLimiter implements RetentionPolicyProvider {
 

@@ -33,7 +33,7 @@ class PasswordConfiguration {
     /// @param iterations the number of passes over that memory
     /// @param atOnceMax the maximum number of concurrent hashes, which bounds memory and CPU use
     ///   during a login flood
-    /// @param waitMax how long a request waits for its turn to hash; after that the answer is 503
+    /// @param waitMax how long a request waits for a permit to hash; after that the response is 503
     record HashingCosts(DataSize memory, int iterations, int atOnceMax, Duration waitMax) {
 
         int memoryKilobytes() {

@@ -51,7 +51,7 @@ public class PasswordHasher implements AutoCloseable {
     }
 
     /// Hashes a new password. Each way to set one leads here, so this is where common ones are
-    /// refused.
+    /// rejected.
     ///
     /// @throws PasswordTooCommonException if the password is easy to guess
     /// @throws ProblemException `SERVICE_UNAVAILABLE` if no permit is free in time
@@ -70,7 +70,7 @@ public class PasswordHasher implements AutoCloseable {
         return limited(() -> encoder.matches(composed(password), hash));
     }
 
-    /// Takes as long as [#matches], so that the response time does not tell whether an address has
+    /// Takes as long as [#matches], so that the response time does not reveal whether an address has
     /// an account.
     ///
     /// @return false

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /// Limits the number of characters of a password. The default minimum is for new passwords. A
-/// password that is only compared may be shorter, and is then answered like any other wrong
+/// password that is only compared may be shorter, and is then treated like any other wrong
 /// password.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)

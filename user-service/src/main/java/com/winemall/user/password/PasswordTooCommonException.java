@@ -3,7 +3,7 @@ package com.winemall.user.password;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 
-/// Refuses a new password that is easy to guess.
+/// Rejects a new password that is easy to guess.
 public final class PasswordTooCommonException extends ProblemException {
 
     private static final long serialVersionUID = 1;

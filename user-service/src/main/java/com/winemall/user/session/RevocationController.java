@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tells the gateways which access tokens to refuse. No route leads here from outside.
+/// Lists the access tokens that the gateways must reject. No route leads here from outside.
 @RestController
 class RevocationController {
 

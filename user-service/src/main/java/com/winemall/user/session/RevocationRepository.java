@@ -21,7 +21,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// The access tokens that were revoked before they expired. They belong to earlier versions of
-/// users, to logins that have ended, and to API keys. Each gateway reads the news every second.
+/// users, to logins that have ended, and to API keys. Each gateway polls the new ones every second.
 @Component
 public class RevocationRepository implements RetentionPolicyProvider {
 

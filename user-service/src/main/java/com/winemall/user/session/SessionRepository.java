@@ -106,7 +106,7 @@ public class SessionRepository implements RetentionPolicyProvider {
     }
 
     /// Exchanges refresh tokens for their successors, with the same few statements for any number
-    /// of them. A refusal is returned and not thrown, because the transaction must commit if it has
+    /// of them. A rejection is returned and not thrown, because the transaction must commit if it has
     /// ended a login.
     ///
     /// @return one result for each use
@@ -157,7 +157,7 @@ public class SessionRepository implements RetentionPolicyProvider {
         return new RefreshResult.Reused();
     }
 
-    /// Ends a login that [may not go on][Session#mayGoOn].
+    /// Ends a login that [may not be refreshed][Session#mayGoOn].
     @Transactional(propagation = Propagation.MANDATORY)
     public void expire(CustomerId customerId, Session session) {
         if (endInBatch(session.id(), Reason.LOGGED_OUT)) {
@@ -168,7 +168,7 @@ public class SessionRepository implements RetentionPolicyProvider {
         }
     }
 
-    /// The few batches that end logins take turns, so that they cannot deadlock. Sorting would not
+    /// The few batches that end logins run one at a time, so that they cannot deadlock. Sorting would not
     /// do, because a batch ends its stolen logins before it knows which others have expired.
     private boolean endInBatch(UUID loginId, Reason reason) {
         jdbc.sql("select pg_advisory_xact_lock(hashtext('ending logins'))").query().singleRow();
@@ -208,7 +208,7 @@ public class SessionRepository implements RetentionPolicyProvider {
 
     /// Ends the logins of a locked user.
     ///
-    /// @param kept the id of the login that goes on; null to end all
+    /// @param kept the id of the login that stays active; null to end all
     @Transactional(propagation = Propagation.MANDATORY)
     public void endAllBut(@Nullable String kept, CustomerId customerId) {
         jdbc.sql(
@@ -352,7 +352,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         return Sha256.of(token.value());
     }
 
-    /// The successor is derived from the token, so that a repeated request gets the same one
+    /// The successor is derived from the token, so that a retried request gets the same one
     /// although no token is stored in the clear.
     private Secret successorOf(Secret token) {
         var bytes = secret.hmac(ServiceSecret.Purpose.REFRESH_TOKENS, token.value());
@@ -431,7 +431,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
                     row.getObject("expires_at", OffsetDateTime.class).toInstant());
         }
 
-        /// Whether this use only repeats the request that has spent the token.
+        /// Whether this use only retries the request that has spent the token.
         boolean isRepeatedBy(Use use, @Nullable Found successor, Instant now) {
             boolean hasSameKey = spentWithKey != null && spentWithKey.equals(use.keyHash());
             return use.repeatable()

@@ -10,7 +10,7 @@ import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tells notification-service who gets the security notices. No route leads here from outside.
+/// Lists for notification-service who gets the security notices. No route leads here from outside.
 @RestController
 class AdministratorLookupController implements AdministratorLookupApi {
 

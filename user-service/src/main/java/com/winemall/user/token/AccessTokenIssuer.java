@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class AccessTokenIssuer {
 
-    /// The gateways refuse a token sooner if it is revoked.
+    /// The gateways reject a token sooner if it is revoked.
     public static final Duration LIFETIME = Duration.ofMinutes(15);
 
     private static final int MAILBOX_BYTES = 9;
@@ -122,7 +122,7 @@ public class AccessTokenIssuer {
         return Stream.of(Role.CUSTOMER, role).distinct().map(Role::name).toList();
     }
 
-    /// For a program with an API key. Its name is marked, so that histories tell it from a person.
+    /// For an integration with an API key. Its name is marked, so that histories distinguish it from a person.
     ///
     /// @param end the key's expiry time, which caps the token's; null if it has none
     public AccessToken issueToKey(UUID id, String name, List<Role> roles, @Nullable Instant end) {

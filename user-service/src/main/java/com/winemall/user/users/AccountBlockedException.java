@@ -4,7 +4,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.user.UserProblem;
 
-/// Refuses a blocked user. Only a caller who has proved to be that user gets this answer.
+/// Rejects a blocked user. Only a caller who has proved to be that user gets this response.
 public final class AccountBlockedException extends ProblemException {
 
     private static final long serialVersionUID = 1;
@@ -16,7 +16,7 @@ public final class AccountBlockedException extends ProblemException {
     /// Returns the user if the account is not blocked.
     public static User check(User user) {
         if (user.block() != null) {
-            SecurityLog.about(user.id()).log("blocked user refused");
+            SecurityLog.about(user.id()).log("blocked user rejected");
             throw new AccountBlockedException();
         }
         return user;

@@ -83,7 +83,7 @@ public class DeleteAccountHandler {
     private void remove(User user, boolean sendConfirmation) {
         administrators.requireAnother(user);
         long lastVersion = user.version() + 1;
-        // The address of an unclaimed account is remembered so that it is not imported again.
+        // The address of an unclaimed account is retained so that it is not imported again.
         if (user.emailConfirmed() || user.isUnclaimed()) {
             mailboxes.add(new EmailAddress(user.email()));
         }
@@ -99,6 +99,6 @@ public class DeleteAccountHandler {
                         clock.instant(),
                         contact,
                         sendConfirmation ? Boolean.TRUE : null));
-        log.atInfo().addKeyValue("customerId", user.id()).log("user left");
+        log.atInfo().addKeyValue("customerId", user.id()).log("user deleted");
     }
 }

@@ -39,7 +39,7 @@ public record EmailAddress(String value) {
     }
 
     /// Returns the mailbox without dots in its local part, which Gmail also ignores. Other
-    /// providers do not, so a match is only a hint, and no reason to refuse an account.
+    /// providers do not, so a match is only a hint, and no reason to reject an account.
     public String probableMailbox() {
         var parts = mailbox().split("@", 2);
         return parts[0].replace(".", "")

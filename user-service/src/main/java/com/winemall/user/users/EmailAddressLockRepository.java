@@ -7,7 +7,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /// Reserves email addresses until the transaction ends. The constraints of `user_account` would
-/// refuse a taken address as well, but PostgreSQL would then write the address into its log.
+/// reject a taken address as well, but PostgreSQL would then write the address into its log.
 @Component
 public class EmailAddressLockRepository {
 

@@ -20,7 +20,7 @@ public final class EmailTakenException extends ProblemException {
         super(UserProblem.EMAIL_TAKEN, DETAIL);
     }
 
-    /// The client is told if the account is unclaimed, so that it can offer the link to claim it.
+    /// The response shows if the account is unclaimed, so that it can offer the link to claim it.
     public EmailTakenException(User holder) {
         super(
                 UserProblem.EMAIL_TAKEN,
@@ -30,7 +30,7 @@ public final class EmailTakenException extends ProblemException {
                 holder.isUnclaimed() ? Map.of("unclaimed", true) : Map.of());
     }
 
-    /// Runs a write of users, and throws this exception if a constraint refuses an address.
+    /// Runs a write of users, and throws this exception if a constraint rejects an address.
     public static void ifRefused(Runnable write) {
         try {
             write.run();

@@ -14,12 +14,12 @@ import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Mailboxes that accounts had and gave up, as keyed hashes. A new account with one of them cannot
+/// Mailboxes that accounts had and no longer have, as keyed hashes. A new account with one of them cannot
 /// take part in sales and campaigns that are already open, and an import does not bring them back.
 @Component
 public class FormerMailboxRepository implements RetentionPolicyProvider {
 
-    /// How long a mailbox is remembered. It is longer than any sale or campaign.
+    /// How long a mailbox is retained. It is longer than any sale or campaign.
     private static final Duration REMEMBERED_FOR = Duration.ofDays(365);
 
     private final JdbcClient jdbc;
@@ -49,7 +49,7 @@ public class FormerMailboxRepository implements RetentionPolicyProvider {
         return !among(List.of(email)).isEmpty();
     }
 
-    /// Returns those of the addresses whose mailboxes are remembered.
+    /// Returns those of the addresses whose mailboxes are stored.
     public Set<EmailAddress> among(List<EmailAddress> emails) {
         return jdbc.sql(
                         """

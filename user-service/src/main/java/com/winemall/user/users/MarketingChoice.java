@@ -19,7 +19,7 @@ public record MarketingChoice(boolean agreed, Instant decidedAt, Source source) 
         STAFF,
         /// In the merchant's earlier system.
         IMPORT,
-        /// The age check has found a minor, which counts as a refusal.
+        /// The age check has found a minor, which counts as an opt-out.
         AGE_CHECK
     }
 

@@ -18,8 +18,8 @@ import org.springframework.transaction.annotation.Transactional;
 /// without a database connection; the transaction that follows locks the user and makes sure that
 /// nothing has changed in between.
 ///
-/// An unknown email address takes the same steps as a wrong password, so that neither the answer
-/// nor its time tells which addresses have an account.
+/// An unknown email address takes the same steps as a wrong password, so that neither the response
+/// nor its timing reveals which addresses have an account.
 @Component
 public class PasswordVerifier {
 

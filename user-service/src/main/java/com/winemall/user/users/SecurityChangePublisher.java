@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Has notification-service tell all administrators of a change, if the change commits.
+/// Has notification-service notify all administrators of a change, if the change commits.
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class SecurityChangePublisher {
@@ -32,7 +32,7 @@ public class SecurityChangePublisher {
         publish(change, by, subjects, roles, null);
     }
 
-    /// Tells of a change to a user. An administrator who loses that role is told, too, because an
+    /// Reports a change to a user. An administrator who loses that role is notified, too, because an
     /// intruder would otherwise remove all others first.
     ///
     /// @param user the user before the change

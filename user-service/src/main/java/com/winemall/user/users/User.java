@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A user of the shop. A user is changed only while [UserRepository#findLockedById] locks the row,
-/// which is deleted when the user leaves.
+/// which is deleted with the account.
 @Entity
 @Table(name = "user_account")
 public final class User extends EntityWithAssignedId<UUID> {
@@ -87,7 +87,7 @@ public final class User extends EntityWithAssignedId<UUID> {
 
     private UUID[] groupIds = {};
 
-    /// What staff have noted about the customer.
+    /// The staff note about the customer.
     private @Nullable String note;
 
     private @Nullable Instant blockedAt;
@@ -291,7 +291,7 @@ public final class User extends EntityWithAssignedId<UUID> {
     }
 
     /// Leaves out a decision that a stranger may have made with this address. It also leaves out
-    /// that of the age check, because an email would confirm it as the user's own wish.
+    /// that of the age check, because an email would confirm it as the user's own choice.
     public AccountState accountState() {
         var choice = marketing();
         var decision =

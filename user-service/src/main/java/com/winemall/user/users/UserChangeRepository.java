@@ -21,7 +21,7 @@ public class UserChangeRepository {
         this.clock = clock;
     }
 
-    /// Notes that an event about each of these users is published now.
+    /// Records that an event about each of these users is published now.
     void note(Collection<CustomerId> users) {
         jdbc.sql(
                         """

@@ -102,7 +102,7 @@ class MarketingIT {
         assertThat(decision(user.id()).agreed()).isTrue();
     }
 
-    /// As an email program sends it (RFC 8058).
+    /// As an email client sends it (RFC 8058).
     private String click(String token) {
         return api.send(
                         "POST",

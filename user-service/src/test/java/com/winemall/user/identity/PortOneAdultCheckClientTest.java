@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.client.RestClient;
 
-/// The answers are read by the types of PortOne's own client, `io.portone:server-sdk` 0.24.0,
+/// The responses are read by the types of PortOne's own client, `io.portone:server-sdk` 0.24.0,
 /// first.
 class PortOneAdultCheckClientTest {
 

@@ -52,7 +52,7 @@ public final class FakeProviders implements AutoCloseable {
     /// The subjects whose links the shop has ended.
     final Set<String> unlinked = ConcurrentHashMap.newKeySet();
 
-    /// The subjects for which Kakao answers the next request to unlink with an error.
+    /// The subjects for which Kakao responds to the next request to unlink with an error.
     final Set<String> failing = ConcurrentHashMap.newKeySet();
 
     FakeProviders() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// What an intruder can do with an administrator's token, who hears of it, and what is left of it
+/// What an intruder can do with an administrator's token, who is notified of it, and what is left of it
 /// after the account's recovery.
 @UserServiceTest
 class AdministratorSafeguardsIT {

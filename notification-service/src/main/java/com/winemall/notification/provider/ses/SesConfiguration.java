@@ -38,15 +38,14 @@ class SesConfiguration {
         return new SesEmailGateway(ses, settings, emails, shop);
     }
 
-    /// The SDK's retries are turned off, because they would also repeat a request whose answer was
+    /// The SDK's retries are turned off, because they would also resend a request whose response was
     /// lost. An email is retried from its row instead.
     @Bean
     SesV2Client ses(SesSettings settings, EmailSettings emails, Environment environment) {
         boolean isSimulator = Providers.of(environment).email() == Providers.Email.SIMULATOR;
         settings.checkEndpoint(isSimulator);
         // By default the JDK keeps only five idle connections to a host, so most emails would need
-        // a
-        // new TLS handshake.
+        // a new TLS handshake.
         System.setProperty("http.maxConnections", "256");
         var builder =
                 SesV2Client.builder()

@@ -8,7 +8,7 @@ import software.amazon.awssdk.http.SdkHttpClient;
 
 /// Whether a call has started to send its request body. If not, SES has received nothing, whatever
 /// the error was: unknown host, refused connection, missing credentials. The SDK's exceptions do
-/// not distinguish these from a lost answer.
+/// not distinguish these from a lost response.
 final class Transmission {
 
     private static final ScopedValue<Transmission> CURRENT = ScopedValue.newInstance();
@@ -29,7 +29,7 @@ final class Transmission {
         return new ObservedClient(http);
     }
 
-    /// Notes when the body is opened, which HTTP clients do only once they are connected.
+    /// Records when the body is opened, which HTTP clients do only once they are connected.
     private ContentStreamProvider observed(ContentStreamProvider body) {
         return () -> {
             started = true;

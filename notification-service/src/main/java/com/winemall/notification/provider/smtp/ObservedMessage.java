@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// A message that knows whether the server may have all of it. Jakarta Mail's exceptions do not
-/// distinguish a connection that broke before the end of the text from a lost answer.
+/// distinguish a connection that broke before the end of the text from a lost response.
 final class ObservedMessage extends MimeMessage {
 
     private enum State {

@@ -37,9 +37,9 @@ import org.springframework.stereotype.Component;
 
 /// Sends each email over a connection of its own.
 ///
-/// A server takes an email over only at the dot that ends its text (RFC 5321, section 4.1.1.4). A
+/// A server takes an email over only at the dot that ends its text (RFC 5321, section 4.1.1.4). An
 /// email that fails before that dot was certainly not sent. After the dot, it is in doubt until the
-/// server has answered.
+/// server has replied.
 @Component
 @ConditionalOnProperty(name = Providers.EMAIL, havingValue = "SMTP")
 class SmtpEmailGateway implements EmailGateway {
@@ -88,7 +88,7 @@ class SmtpEmailGateway implements EmailGateway {
         // Otherwise the greeting would name the container, after a lookup that can take seconds.
         properties.put("mail.smtp.localhost", domain);
         properties.put("mail.from", from.address());
-        // Once the email is accepted, a server that is slow to say goodbye must not put it in
+        // Once the email is accepted, a server that is slow to reply to QUIT must not put it in
         // doubt.
         properties.put("mail.smtp.quitwait", "false");
     }
@@ -107,7 +107,7 @@ class SmtpEmailGateway implements EmailGateway {
         } catch (TimeoutException _) {
             return unanswered(
                     message,
-                    "the email server did not answer within " + timeout.toMillis() + " ms");
+                    "the email server did not respond within " + timeout.toMillis() + " ms");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return unanswered(message, "the service was stopped");
@@ -131,8 +131,7 @@ class SmtpEmailGateway implements EmailGateway {
             sender.send(message);
         } catch (MailSendException e) {
             var failure = e.getFailedMessages().get(message);
-            // Without a failure, the email was accepted, and only closing the connection went
-            // wrong.
+            // Without a failure, the email was accepted, and only closing the connection failed.
             if (failure != null) {
                 return unsent(email, message, failure);
             }

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
-/// A reply with which a server has refused an email, so that the email was certainly not sent.
+/// A reply with which a server has rejected an email, so that the email was certainly not sent.
 ///
 /// @param code the SMTP reply code, from 400 to 599
 /// @param reply the whole reply, beginning with its code
 record SmtpRefusal(Step step, int code, String reply) {
 
-    /// The command that was refused.
+    /// The command that was rejected.
     enum Step {
         /// `MAIL FROM` or `DATA`, which say nothing about this email in particular.
         SENDER,
@@ -39,13 +39,13 @@ record SmtpRefusal(Step step, int code, String reply) {
 
     private static final int MAILBOX_FULL_CODE = 552;
 
-    /// Servers without enhanced status codes also answer 550 if they do not trust the shop.
+    /// Servers without enhanced status codes also reply 550 if they do not trust the shop.
     private static final Pattern ABOUT_THE_SHOP =
             Pattern.compile(
                     "relay|auth|log ?in|sender|from address|denied|block|spam|policy|limit|quota",
                     Pattern.CASE_INSENSITIVE);
 
-    /// Returns empty if the failure is not a refusal by the server, such as a broken connection.
+    /// Returns empty if the failure is not a rejection by the server, such as a broken connection.
     static Optional<SmtpRefusal> of(Throwable failure) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SMTPAddressFailedException refused) {
@@ -66,8 +66,8 @@ record SmtpRefusal(Step step, int code, String reply) {
                 : Optional.empty();
     }
 
-    /// Many servers refuse the shop's login or its sender's address only when they get the
-    /// recipient. Such an email is retried, as after an error of an SES account. Taking the refusal
+    /// Many servers reject the shop's login or its sender's address only when they get the
+    /// recipient. Such an email is retried, as after an error of an SES account. Taking the rejection
     /// for a bounce would suppress the address of every customer.
     SendResult result(RenderedEmail email) {
         var reason = email.reason(reply);

@@ -1,4 +1,4 @@
-/// Sends emails to an SMTP server, with Spring's email sender.
+/// Sends emails to an SMTP server, with Spring's `JavaMailSender`.
 @NullMarked
 package com.winemall.notification.provider.smtp;
 

@@ -177,7 +177,7 @@ class SesEmailGatewayTest {
         server.plan(ADDRESS, new Answer.Drop());
 
         // The second request takes the connection the first one left open, where the JDK would
-        // repeat a POST whose answer does not come.
+        // retry a POST whose response does not come.
         var result = gateway.send(EMAIL);
 
         assertThat(result).isInstanceOf(SendResult.InDoubt.class);
@@ -208,7 +208,7 @@ class SesEmailGatewayTest {
 
     @Test
     void an_email_is_postponed_if_the_connection_fails() {
-        // A server of plain HTTP does not answer a TLS handshake.
+        // A server of plain HTTP does not respond a TLS handshake.
         var uri = URI.create(server.uri().toString().replace("http:", "https:"));
 
         var result = gateway(uri, "1s").send(EMAIL);

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Implements SES v2's `POST /v2/email/outbound-emails`. It accepts every email, unless a test
-/// plans other answers for an address.
+/// plans other responses for an address.
 public final class SesServer implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -48,12 +48,12 @@ public final class SesServer implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /// The answers to the next requests for this address. Further requests are accepted.
+    /// The responses to the next requests for this address. Further requests are accepted.
     public void plan(String address, Answer... answers) {
         plans.computeIfAbsent(address, _ -> new ConcurrentLinkedQueue<>()).addAll(List.of(answers));
     }
 
-    /// All requests for this address, whatever the answer was.
+    /// All requests for this address, whatever the response was.
     public List<Request> requestsTo(String address) {
         return requests.stream().filter(request -> request.to().equals(address)).toList();
     }
@@ -95,7 +95,7 @@ public final class SesServer implements AutoCloseable {
                     write(exchange, 200, "{\"MessageId\":\"late\"}");
                 }
                 case Answer.Drop _ -> {
-                    // Closed without an answer.
+                    // Closed without a response.
                 }
             }
         } catch (InterruptedException _) {
@@ -126,7 +126,7 @@ public final class SesServer implements AutoCloseable {
 
         record Fail(int status, String type, String message) implements Answer {}
 
-        /// Answers when the gate opens.
+        /// Responds when the gate opens.
         record AcceptOnce(CountDownLatch gate) implements Answer {}
 
         record Drop() implements Answer {}

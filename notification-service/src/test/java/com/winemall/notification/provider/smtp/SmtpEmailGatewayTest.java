@@ -258,7 +258,7 @@ class SmtpEmailGatewayTest {
             assertThat(result)
                     .isEqualTo(
                             new SendResult.Postponed(
-                                    "the email server did not answer within 100 ms"));
+                                    "the email server did not respond within 100 ms"));
         }
     }
 

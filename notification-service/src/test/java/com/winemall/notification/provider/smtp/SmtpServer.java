@@ -26,7 +26,7 @@ import org.subethamail.smtp.auth.EasyAuthenticationHandlerFactory;
 import org.subethamail.smtp.auth.LoginFailedException;
 import org.subethamail.smtp.server.SMTPServer;
 
-/// SubEtha's SMTP server on a free port. A test can make it refuse a command, or keep silent.
+/// SubEtha's SMTP server on a free port. A test can make it reject a command, or keep silent.
 final class SmtpServer implements AutoCloseable {
 
     static final String USERNAME = "shop";
@@ -88,7 +88,7 @@ final class SmtpServer implements AutoCloseable {
         return server.getPortAllocated();
     }
 
-    /// The emails whose whole text has arrived, whatever the server has answered.
+    /// The emails whose whole text has arrived, whatever the server has replied.
     List<MimeMessage> received() {
         return List.copyOf(received);
     }
@@ -101,7 +101,7 @@ final class SmtpServer implements AutoCloseable {
                 });
     }
 
-    /// Does not answer this step until [#speakAgain] is called.
+    /// Does not respond to this step until [#speakAgain] is called.
     void keepSilent(SmtpRefusal.Step step) {
         behaviours.put(
                 step,
@@ -115,12 +115,12 @@ final class SmtpServer implements AutoCloseable {
                 });
     }
 
-    /// Returns when a client waits for the answer that [#keepSilent] holds back.
+    /// Returns when a client waits for the reply that [#keepSilent] holds back.
     void awaitSilence() throws InterruptedException {
         assertThat(silent.await(10, TimeUnit.SECONDS)).isTrue();
     }
 
-    /// Answers at last, and returns when that dialogue has ended.
+    /// Replies at last, and returns when that dialogue has ended.
     void speakAgain() throws InterruptedException {
         speaking.countDown();
         assertThat(ended.await(10, TimeUnit.SECONDS)).isTrue();
